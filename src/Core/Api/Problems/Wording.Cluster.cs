@@ -44,8 +44,8 @@ internal static partial class Wording
     public static Problem TwoNodesUnfenced(string self, string node, string reason) =>
         ProblemKind.TwoNodes.About("Node", node,
             $"{self} does not continue without {node}: {reason}.",
-            $"Bring {node} back, or fence it with 'mkctl fence {node}'. If its fence device fails, see that {node} is "
-            + $"off, then on {self}: mkctl fence confirm {node}");
+            $"Bring {node} back, or fence it with 'mkctl fence {node}'. If its fence device fails, correct its "
+            + $"password on {self}, or see that {node} is off, then on {self}: mkctl fence confirm {node}");
 
     public static Problem Forming(IEnumerable<string> nodes) =>
         ProblemKind.WaitingForAll.About("Cluster", "cluster",

@@ -8,9 +8,9 @@ namespace Microkernel.Kernel.Fencing;
 internal sealed class DeviceCheckSchedule(TimeProvider time)
 {
     /// <summary>An iDRAC blocks a client after three failed logins within 60 s (User's Guide, "IP Blocking").</summary>
-    private const int FailedLoginsMax = 2;
+    public const int FailedLoginsMax = 2;
 
-    private static readonly TimeSpan LoginWindow = TimeSpan.FromSeconds(65);
+    public static readonly TimeSpan LoginWindow = TimeSpan.FromSeconds(65);
     private static readonly TimeSpan BackOffMax = TimeSpan.FromMinutes(5);
 
     /// <summary>For a target that calls its running node off, or whose "on" is not recorded yet.</summary>

@@ -16,13 +16,23 @@ namespace Microkernel.Kernel.Fencing;
 internal sealed class FenceDeviceClient(
     DriverRegistry drivers, DriverMetrics metrics, SecretVault vault, NodeIdentity self, TimeProvider time)
 {
+    private readonly RefusedLogins _refused = new(time);
+
     public DeviceSessions Sessions { get; } = new(time);
 
     /// <summary>Whether this node has a fencing driver that acts.</summary>
     public bool IsAvailable => drivers.Active(Capability.Fencing) is not null;
 
     /// <summary>Devices and Secrets that an operator has corrected on this node, while it cannot store them.</summary>
-    public IReadOnlyDictionary<string, Object> Corrections { get; set; } = new Dictionary<string, Object>();
+    public IReadOnlyDictionary<string, Object> Corrections
+    {
+        get;
+        set
+        {
+            field = value;
+            _refused.Clear();
+        }
+    } = new Dictionary<string, Object>();
 
     /// <summary>Whether an answer to OFF is proof that the node is off.</summary>
     public static bool IsProof(ClusterSnapshot snapshot, FencingStep step, FenceResponse answer) =>
@@ -68,6 +78,13 @@ internal sealed class FenceDeviceClient(
             return (Power.HasNoStatus, "");
         }
 
+        var address = DeviceAddress.Of(snapshot, node, step);
+        if (_refused.Against(snapshot, address) is { } refusal)
+        {
+            return (Power.Unknown, refusal);
+        }
+
+        var began = time.GetTimestamp();
         try
         {
             var id = Guid.NewGuid().ToString("N");
@@ -76,12 +93,18 @@ internal sealed class FenceDeviceClient(
                 { Succeeded: true, HasPowered: true } answer => (answer.Powered ? Power.On : Power.Off, ""),
                 // A refusal without an exit code is the driver's own.
                 { Succeeded: true } or { Verdict: FenceVerdict.Refused, ExitCode: 0 } => (Power.HasNoStatus, ""),
-                var failure => (Power.Unknown, failure.Reason),
+                var failure => Failed(failure.Reason),
             };
         }
         catch (RpcException e)
         {
             return (Power.Unknown, e.Status.Detail);
+        }
+
+        (Power, string) Failed(string reason)
+        {
+            _refused.Add(snapshot, address, time.GetElapsedTime(began), reason);
+            return (Power.Unknown, reason);
         }
     }
 

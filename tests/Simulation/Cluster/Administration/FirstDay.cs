@@ -296,8 +296,11 @@ internal sealed class FirstDay
     {
         var pair = new FirstDay(script);
         pair._boards.Password = "new";
+        script.Wait(200);
         pair._serving.Pause(ForGoodMs);
-        script.Wait(30);
+        script.Wait(1);
+        pair._boards.FailedLogins = 0;
+        script.Throughout(60, () => pair._boards.FailedLogins < 3);
         Expect(!pair.Apply(pair._idle, BoardOf(pair._serving, 99)));
 
         Expect(pair.Apply(pair._idle, "Secret bmc = values: { password: new }"));

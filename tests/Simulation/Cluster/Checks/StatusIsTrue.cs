@@ -27,7 +27,7 @@ internal sealed class StatusIsTrue(ClusterWorld world)
         }
 
         _nextMs = world.NowMs + LookEveryMs;
-        _falseSince = world.Hosts.Where(host => host.Core is not null && host.Member.IsUp)
+        _falseSince = world.Hosts.Where(host => host.Core is { Process.IsPaused: false } && host.Member.IsUp)
             .SelectMany(host => FalseClaims(Scenarios.Script.Status(host), host.Core!.Snapshot)
                 .Select(claim => $"{host.Name} says {claim}"))
             .ToDictionary(claim => claim, claim => _falseSince.GetValueOrDefault(claim, world.NowMs));

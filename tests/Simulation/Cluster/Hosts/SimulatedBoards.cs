@@ -31,6 +31,8 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>The password that the boards ask for, if any.</summary>
     public string? Password { get; set; }
 
+    public int FailedLogins { get; set; }
+
     /// <summary>When a board last accepted "off".</summary>
     public long LastAcceptedMs { get; private set; }
 
@@ -60,6 +62,7 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         await ReachAsync(from, request.Node, time, ct);
         if (Password is not null && request.SecretParameters.GetValueOrDefault("password") != Password)
         {
+            FailedLogins++;
             return new FenceResponse { Verdict = FenceVerdict.NotVerified, ExitCode = 1, Reason = "wrong password" };
         }
 
