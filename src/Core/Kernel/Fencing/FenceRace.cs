@@ -2,6 +2,7 @@ using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Fencing;
 
@@ -39,9 +40,12 @@ internal static class FenceRace
         PortSpread,
         Handicap(snapshot, self, other).Duration() + TimeToLand(snapshot, self) + TimeToLand(snapshot, other));
 
-    /// <summary>Whether a loser holds nothing, so that the winner gains nothing by fencing it quickly.</summary>
+    /// <summary>Whether a loser holds nothing and could take over, so that the two may change places.</summary>
     public static bool IsIdleLoser(ClusterSnapshot snapshot, string node, string other) =>
-        !ActiveState.On(snapshot, node).Any() && ActiveState.On(snapshot, other).Any() && Yields(snapshot, node, other);
+        !ActiveState.On(snapshot, node).Any() && ActiveState.On(snapshot, other).Any() && Yields(snapshot, node, other)
+        && snapshot.Find(Kind.Node, node)?.Node is { Standby: false, Leave: false, Maintenance: false }
+        && !snapshot.OfKind(Kind.Location)
+            .Any(ban => ban.Location.Node == node && ban.Location.Score <= Scores.MinusInfinity);
 
     /// <summary>
     /// How long after a device has answered the other node must have been heard, if a network has just returned. Linux

@@ -292,6 +292,20 @@ internal sealed class FirstDay
     }
 
     [Scenario(2, Hazards.Administration)]
+    public static void Ports_AreIsolatedWhileTheIdleHostMayRunNothing_TheServingHostSurvives(Script script)
+    {
+        var pair = new FirstDay(script);
+        Expect(pair.Apply(pair._serving, pair.Random.OneIn(2)
+            ? $"Node {pair._idle.Name} = standby: true"
+            : $"Location ban = resource: web, node: {pair._idle.Name}, score: -INFINITY"));
+        script.Wait(3);
+
+        script.Isolate(pair._idle);
+
+        script.Throughout(90, () => pair._serving.HasPower);
+    }
+
+    [Scenario(2, Hazards.Administration)]
     public static void Password_IsCorrectedOnTheSurvivor_FencesAndIsStored(Script script)
     {
         var pair = new FirstDay(script);
