@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
@@ -16,12 +17,15 @@ namespace Microkernel.Kernel.Membership;
 /// </summary>
 internal sealed class LoneRecovery(
     IQuorum quorum, ILeaseHolder lease, PendingLeave leave, LocalResources local, ResourceWorkers workers,
-    NodeIdentity self, TimeProvider time) : Controller
+    DriverRegistry drivers, NodeIdentity self, TimeProvider time) : Controller
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1), LongestPause = TimeSpan.FromMinutes(5);
 
     /// <summary>What this controller has begun to restart, whatever its record says by now.</summary>
     private readonly HashSet<string> _stopped = [];
+    /// <summary>What a restarted core did not find. Its store may lag, so these may have moved away.</summary>
+    private readonly HashSet<string> _missed = [];
+
     private readonly Dictionary<string, (int Count, TimeSpan NotBefore)> _attempts = [];
     private TimeSpan? _aloneSince;
 
@@ -37,6 +41,7 @@ internal sealed class LoneRecovery(
         {
             _aloneSince = null;
             _stopped.Clear();
+            _missed.Clear();
             _attempts.Clear();
             return null;
         }
@@ -45,10 +50,33 @@ internal sealed class LoneRecovery(
         _aloneSince ??= time.Uptime();
         if (KeepsServices && time.Uptime() - _aloneSince >= snapshot.Cluster.Tolerance)
         {
+            await AdoptAsync();
             await RecoverNextAsync(snapshot);
         }
 
         return PollInterval;
+    }
+
+    /// <summary>A core monitors only what it has probed, and no leader is there to ask for that.</summary>
+    private async Task AdoptAsync()
+    {
+        var inherited = local.MaybeActive().Where(one => one.Record.Incarnation != self.Incarnation
+            && one.Record is { State: RecordedState.Started, Pending: PendingOrder.Unspecified, MigratedTo: "" }
+                or { Pending: PendingOrder.Start });
+        foreach (var (instance, record) in inherited.TakeWhile(_ => KeepsServices))
+        {
+            if (drivers.ActiveFor(record.Agent) is null || !_missed.Add(instance))
+            {
+                continue;
+            }
+
+            await workers.ExecuteOwnAsync(
+                new() { Resource = instance, Order = Order.Probe, Reason = "the core has restarted without a quorum" });
+            if (local.Find(instance) is { State: RecordedState.Started })
+            {
+                _missed.Remove(instance);
+            }
+        }
     }
 
     private async Task RecoverNextAsync(ClusterSnapshot snapshot)
@@ -89,7 +117,7 @@ internal sealed class LoneRecovery(
         var isPlain = snapshot.CloneOf(declared.Metadata.Name) is null or { Promotable: null, Notify: false }
             && declared.Resource.Operations.All(one =>
                 one is { Operation: V1.Operation.Stop } or { OnFail: OnFail.Unspecified or OnFail.Restart });
-        return (hasRun || _stopped.Contains(instance)) && isWanted && isPlain
+        return (hasRun || _stopped.Contains(instance)) && isWanted && isPlain && !_missed.Contains(instance)
             && Claims.IsHeld(snapshot, new(self.Node, instance));
     }
 

@@ -14,7 +14,12 @@ namespace Microkernel.Kernel.Resources;
 /// <summary>Actions and probes. An action is recorded before it begins, and again with its result.</summary>
 internal sealed partial class ResourceWorker
 {
+    private const ulong RaisedStep = 1UL << 62;
+
     private (ulong Term, ulong Step) _lastToken;
+
+    /// <summary>The term in which the steps continue above those that an earlier core has passed on.</summary>
+    private ulong? _raisedTerm;
 
     /// <summary>Carries out an action of the leader, or one that this node takes by itself.</summary>
     /// <exception cref="RpcException">It was refused and nothing has begun; or no driver answered, and the state is
@@ -28,6 +33,12 @@ internal sealed partial class ResourceWorker
         if (!isWanted() || Own is not { Agent.Length: > 0 } claim || !Claims.IsMade(claim))
         {
             return false;
+        }
+
+        if (_lastToken.Term == 0)
+        {
+            _raisedTerm = term;
+            _lastToken = (term, RaisedStep);
         }
 
         var request = new ExecuteRequest
@@ -53,6 +64,7 @@ internal sealed partial class ResourceWorker
 
     private async Task<Node.V1.ExecuteResponse> RunAsync(ExecuteRequest request, bool isOfLeader)
     {
+        request = request.Term == _raisedTerm ? new(request) { Step = RaisedStep + request.Step } : request;
         _lastToken = new[] { _lastToken, (request.Term, request.Step) }.Max();
         if (Name != request.Resource)
         {

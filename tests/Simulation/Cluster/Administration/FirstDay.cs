@@ -263,6 +263,23 @@ internal sealed class FirstDay
     }
 
     [Scenario(2, Hazards.Administration)]
+    public static void Service_CrashesAfterTheLoneCoreHasRestarted_RestartsInPlace(Script script)
+    {
+        var pair = new FirstDay(script);
+        pair._boards.Dead.Add(pair._idle);
+        Break(pair._idle);
+        script.Wait(10);
+        pair._serving.KillCore();
+        script.Wait(30);
+
+        pair._site.Services.End(pair._site.Services.Copies.First());
+
+        script.Within(30, () => pair.Serves(pair._serving));
+        script.Repair(pair._idle);
+        script.Throughout(30, () => pair.Serves(pair._serving));
+    }
+
+    [Scenario(2, Hazards.Administration)]
     public static void Quorum_ReturnsInTheMiddleOfARestartInPlace_TheServiceRunsOnce(Script script)
     {
         var pair = new FirstDay(script);
