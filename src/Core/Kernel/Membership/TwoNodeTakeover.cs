@@ -82,6 +82,14 @@ internal sealed partial class TwoNodeTakeover(
             ct.ThrowIfCancellationRequested();
         }
 
+        if (Observe() is { Status.HasQuorum: false, Evidence.IsSilent: true } input && input.Other == node
+            && !input.Status.Voters.Contains(input.Status.Id))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{self.Node} has no vote, so it cannot fence {node}. Bring that back, or see that it is off and run: "
+                + "mkctl recover --i-know-the-others-are-off"));
+        }
+
         if (!CanContinueWithout(node))
         {
             return;
