@@ -18,7 +18,7 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
     /// <summary>A classic spanning tree blocks a port for 30 s after its link has returned.</summary>
     private static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(45);
 
-    private readonly Dictionary<string, (bool IsUp, long? Since)> _seen = [];
+    private readonly Dictionary<string, (bool IsUp, long? Since, TimeSpan Lost)> _seen = [];
 
     /// <summary>Returns why an address should not be on a link; null if nothing is known against that.</summary>
     public ResourceObstacle? Against(string link)
@@ -29,13 +29,20 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
             return null;
         }
 
-        var last = _seen.GetValueOrDefault(link, (IsUp: true, Since: null));
-        var since = last.IsUp == isUp ? last.Since : time.GetTimestamp();
-        _seen[link] = (isUp, since);
-        var age = since is { } changed ? time.GetElapsedTime(changed) : TimeSpan.MaxValue;
+        var last = _seen.GetValueOrDefault(link, (IsUp: true, Since: null, Lost: TimeSpan.Zero));
+        var age = last.Since is { } changed ? time.GetElapsedTime(changed) : TimeSpan.MaxValue;
+        if (last.IsUp != isUp)
+        {
+            // The outages of a link that flaps add up.
+            var lost = isUp ? last.Lost + age : age < SteadyAfter ? last.Lost : TimeSpan.Zero;
+            last = (isUp, time.GetTimestamp(), lost);
+            age = TimeSpan.Zero;
+        }
+
+        _seen[link] = last;
         if (!isUp)
         {
-            return new(age < DownAfter ? Unsteady : Unreachable, $"{link} has no link");
+            return new(last.Lost + age < DownAfter ? Unsteady : Unreachable, $"{link} has no link");
         }
 
         return age < SteadyAfter

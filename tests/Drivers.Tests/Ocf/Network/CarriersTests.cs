@@ -22,6 +22,17 @@ public sealed class CarriersTests : IDisposable
     }
 
     [Fact]
+    public void Link_ThatFlaps_DrivesAwayAfterFourSecondsInAll()
+    {
+        After(0, "down");
+        After(3, "up");
+        Assert.Equal("MK-LINK-UNSTEADY", After(1, "down"));
+        Assert.Equal("MK-NO-LINK", After(1, "down"));
+        After(1, "up");
+        Assert.Equal("MK-LINK-UNSTEADY", After(45, "down"));
+    }
+
+    [Fact]
     public void Interface_ThatAStartMayYetBringUp_IsNoObstacle()
     {
         Assert.Null(_carriers.Against("eth0"));
