@@ -10,8 +10,8 @@ public static class HostCheck
     private const int MarginSeconds = 20;
     private const int LinkIntervalSeconds = 2;
 
-    // It outweighs every priority of keepalived.
-    private const int PassedScore = 30_000;
+    /// <summary>The score for a check that passes. It outweighs every priority of keepalived.</summary>
+    public const int PassedScore = 30_000;
 
     /// <summary>Returns whether a resource only watches its own host, so that no other has to take it over.</summary>
     public static bool Is(ResourceSpec? resource) =>

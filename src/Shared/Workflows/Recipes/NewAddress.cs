@@ -67,7 +67,8 @@ public static class NewAddress
         }
 
         var check = $"{name}-check";
-        return Require(name, check, HostCheck.OfCommand(command, CheckIntervalSeconds, CheckTimeoutSeconds));
+        var clone = HostCheck.OfCommand(command, CheckIntervalSeconds, CheckTimeoutSeconds);
+        return Tie(name, check, clone, HostCheck.Requirement(name, check));
     }
 
     private static V1.Object[] LinkCheck(string name, string link)
@@ -78,14 +79,14 @@ public static class NewAddress
         }
 
         var check = $"{name}-link";
-        return Require(name, check, HostCheck.OfLink(link));
+        return Tie(name, check, HostCheck.OfLink(link), HostCheck.Preference(name, check, HostCheck.PassedScore));
     }
 
     /// <summary>Returns a check, and the constraints that keep the address from the nodes where it fails.</summary>
-    private static V1.Object[] Require(string name, string check, ResourceSpec clone) =>
+    private static V1.Object[] Tie(string name, string check, ResourceSpec clone, LocationSpec location) =>
     [
         new() { Metadata = Named(check), Resource = clone },
-        new() { Metadata = Named($"{check}-passes"), Location = HostCheck.Requirement(name, check) },
+        new() { Metadata = Named($"{check}-passes"), Location = location },
         new() { Metadata = Named($"{check}-first"), Order = HostCheck.Before(check, name) },
     ];
 

@@ -134,7 +134,7 @@ public class CreateTests
     }
 
     [Fact]
-    public async Task Address_WithChecks_WaitsForThemAndIsBannedWhereOneFails()
+    public async Task Address_WithChecks_WaitsForThemAndIsBannedOnlyWhereTheCommandFails()
     {
         await using var cluster = await DeclaredCluster.StartAsync(ThreeHosts);
 
@@ -142,12 +142,12 @@ public class CreateTests
 
         var address = cluster["Resource/front"].Resource.Parameters;
         Assert.Equal(("fd00::9", "64", "eth0"), (address["ip"], address["cidr_netmask"], address["nic"]));
-        foreach (var check in (string[])["front-check", "front-link"])
+        foreach (var (check, score) in new[] { ("front-check", Scores.MinusInfinity), ("front-link", 30_000) })
         {
             Assert.NotNull(cluster[$"Resource/{check}"].Resource.Clone_);
             Assert.Equal("front", cluster[$"Order/{check}-first"].Order.Then);
             var rule = cluster[$"Location/{check}-passes"].Location.Rules[0];
-            Assert.Equal((Scores.MinusInfinity, check), (rule.Score, rule.When.Terms[0].Attribute.Attribute));
+            Assert.Equal((score, check), (rule.Score, rule.When.Terms[0].Attribute.Attribute));
         }
     }
 
