@@ -2,6 +2,7 @@ using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Fencing;
@@ -42,7 +43,7 @@ internal static class FenceRace
 
     /// <summary>Whether a loser holds nothing and could take over, so that the two may change places.</summary>
     public static bool IsIdleLoser(ClusterSnapshot snapshot, string node, string other) =>
-        !ActiveState.On(snapshot, node).Any() && ActiveState.On(snapshot, other).Any() && Yields(snapshot, node, other)
+        !Serves(snapshot, node) && Serves(snapshot, other) && Yields(snapshot, node, other)
         && snapshot.Find(Kind.Node, node)?.Node is { Standby: false, Leave: false, Maintenance: false }
         && !snapshot.OfKind(Kind.Location)
             .Any(ban => ban.Location.Node == node && ban.Location.Score <= Scores.MinusInfinity);
@@ -85,6 +86,9 @@ internal static class FenceRace
     /// <summary>How long after accepting a request a node's device must have switched it off.</summary>
     public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node) =>
         Waits.Longest(SlowDevice, FenceTrust.SlowestFencing(snapshot, node) * 1.25);
+
+    private static bool Serves(ClusterSnapshot snapshot, string node) =>
+        ActiveState.On(snapshot, node).Any(instance => !HostCheck.Is(snapshot.DeclarationOf(instance)?.Resource));
 
     /// <summary>How long after the beginning of the other's turn its request must have switched a node off.</summary>
     private static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node) =>
