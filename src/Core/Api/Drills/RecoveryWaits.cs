@@ -47,6 +47,14 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
             return ForWatchdog();
         }
 
+        // An outlet stays on if the cord is pulled at the host, so the dead BMC has to time out first.
+        var late = Levels.TakeWhile(one => fault == DrillFault.PowerCutWithBmc && !one.Equals(level))
+            .Aggregate(TimeSpan.Zero, (sum, one) => sum + FencingTimeouts.Of(snapshot, one.Devices[0]).Timeout);
+        if (late > TimeSpan.Zero)
+        {
+            return snapshot.Cluster.Tolerance + late + ForNextTurn(late);
+        }
+
         if (fault is DrillFault.PowerCut or DrillFault.PowerCutWithBmc && PowerDevices.AreAllOf(snapshot, level))
         {
             return fault == DrillFault.PowerCut ? snapshot.Cluster.HeartbeatTimeout : snapshot.Cluster.Tolerance;
@@ -65,6 +73,11 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
             ? TimeSpan.Zero
             : FenceRace.LastLook(snapshot) + TakeoverPolicy.UsualWait(snapshot, survivor, lost, sign);
     }
+
+    private TimeSpan ForNextTurn(TimeSpan late) => survivor is null || HasArbiter
+        ? TimeSpan.Zero
+        : FenceRace.LastLook(snapshot) + FenceRace.UntilNextTurn(
+            snapshot, survivor, lost, TakeoverPolicy.UsualWait(snapshot, survivor, lost, RivalSign.None), late);
 
     private TimeSpan? ForWatchdog()
     {

@@ -44,6 +44,7 @@ internal static class FenceRace
     /// <summary>Whether a loser holds nothing and could take over, so that the two may change places.</summary>
     public static bool IsIdleLoser(ClusterSnapshot snapshot, string node, string other) =>
         !Serves(snapshot, node) && Serves(snapshot, other) && Yields(snapshot, node, other)
+        && DelayOf(snapshot, other, device => device.Delay) == TimeSpan.Zero
         && snapshot.Find(Kind.Node, node)?.Node is { Standby: false, Leave: false, Maintenance: false }
         && !snapshot.OfKind(Kind.Location)
             .Any(ban => ban.Location.Node == node && ban.Location.Score <= Scores.MinusInfinity);
@@ -81,6 +82,19 @@ internal static class FenceRace
 
         var othersWait = Waits.Longest(Handicap(snapshot, other, self), TimeToLand(snapshot, other));
         return othersWait + TimeToLand(snapshot, self) + ExtraWait(snapshot, self, other);
+    }
+
+    /// <summary>
+    /// How long a node still waits that has lost time with a failing device. The turns of the two alternate, and it
+    /// takes the next of its own, because the other cannot know how late it is.
+    /// </summary>
+    public static TimeSpan UntilNextTurn(
+        ClusterSnapshot snapshot, string self, string other, TimeSpan first, TimeSpan lost)
+    {
+        var turn = Waits.Longest(TimeToLand(snapshot, self), TimeToLand(snapshot, other));
+        var round = turn + Waits.Longest(turn, Handicap(snapshot, self, other).Duration());
+        var missed = Math.Max(0, Math.Ceiling((lost - first - AskInterval) / round));
+        return Waits.Longest(first + (missed * round) - lost, TimeSpan.Zero);
     }
 
     /// <summary>How long after accepting a request a node's device must have switched it off.</summary>

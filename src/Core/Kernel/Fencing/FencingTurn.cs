@@ -22,20 +22,25 @@ internal enum DeviceReach
 /// One attempt of one of two nodes that have no arbiter. Its wait begins when a level's devices have answered, and it
 /// expires as soon as the other node is no longer lost (ADR 0061).
 /// </summary>
-/// <param name="wait">How long the other may fence first, by what this turn finds.</param>
+/// <param name="wait">How long the other may fence first, by what this turn finds and the time it has lost.</param>
 /// <param name="isWanted">Whether the other is still lost.</param>
 /// <param name="earlier">The attempt that has failed before this one in the same loss, if any.</param>
 internal sealed class FencingTurn(
-    Func<RivalSign, DeviceReach, TimeSpan> wait, Func<bool> isWanted, FencingTurn? earlier, PowerInquiry power,
-    RivalProbe rival, EventRecorder events, TimeProvider time) : FencingDecision(isWanted, time)
+    Func<RivalSign, DeviceReach, TimeSpan, TimeSpan> wait, Func<bool> isWanted, FencingTurn? earlier,
+    PowerInquiry power, RivalProbe rival, EventRecorder events, TimeProvider time) : FencingDecision(isWanted, time)
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>By level: when the first of the questions was asked that have had no answer.</summary>
     private readonly Dictionary<FencingLevelSpec, TimeSpan> _askingSince = earlier?._askingSince ?? [];
     private readonly List<FencingLevelSpec> _unanswered = [];
-    private bool _hasWaited;
+    private TimeSpan _waitsUntil;
     private TimeSpan _askedAt;
+
+    /// <summary>From when both nodes count their turns: the first question, or the end of an outage.</summary>
+    private (TimeSpan At, bool FollowsOutage)? _origin = earlier is { HasExpired: false } ? earlier._origin : null;
+
+    public TimeSpan WaitLeft => _waitsUntil - Time.Uptime();
 
     /// <summary>The devices of a level whose answer is overdue; null for none.</summary>
     public string? Overdue(ClusterSnapshot snapshot) => (
@@ -56,6 +61,8 @@ internal sealed class FencingTurn(
     {
         // The questions of the grace period have then gone unanswered too.
         _askingSince.TryAdd(level, Time.Uptime() - (wasSeenOn ? TimeSpan.Zero : Defaults.GracePeriod));
+        var isFirst = _origin is null;
+        _origin ??= (Time.Uptime(), false);
         var answer = await AskAsync(snapshot, level, ct);
         if (answer.Power == Power.Unknown)
         {
@@ -72,21 +79,28 @@ internal sealed class FencingTurn(
         var reach = _askedAt - since > FenceRace.LongestAnswer(snapshot, level) ? DeviceReach.Regained
             : wasSeenOn ? DeviceReach.Steady
             : DeviceReach.Unclear;
+        if (isFirst || reach == DeviceReach.Regained)
+        {
+            _origin = (_askedAt, reach == DeviceReach.Regained);
+        }
+
+        reach = _origin.Value.FollowsOutage ? DeviceReach.Regained : reach;
         var sign = answer.Power == Power.On || RivalProbe.UsesArp(snapshot)
             ? await ListenAsync(snapshot, level.Node, ct)
             : RivalSign.None;
         FollowsOutage = reach == DeviceReach.Regained && sign != RivalSign.Frozen;
-        if (_hasWaited || HasExpired || wait(sign, reach) is not { Ticks: > 0 } length)
+        if (HasExpired || wait(sign, reach, _askedAt - _origin.Value.At) is not { Ticks: > 0 } length)
         {
             return answer;
         }
 
         events.Record(MembershipEvents.FencingDelayed(level.Node, length, FollowsOutage));
         var began = Time.Uptime();
-        var isOff = answer.Power == Power.On && await GoesOffAsync(snapshot, level, began + length, ct);
-        await DelayAsync(isOff ? TimeSpan.Zero : Waits.Longest(began + length - Time.Uptime(), TimeSpan.Zero), ct);
-        _hasWaited = !isOff;
-        Waited = Time.Uptime() - began;
+        _waitsUntil = began + length;
+        var isOff = answer.Power == Power.On && await GoesOffAsync(snapshot, level, _waitsUntil, ct);
+        await DelayAsync(isOff ? TimeSpan.Zero : Waits.Longest(WaitLeft, TimeSpan.Zero), ct);
+        _waitsUntil = TimeSpan.Zero;
+        Waited += Time.Uptime() - began;
         return isOff ? answer with { Power = Power.Off } : answer;
     }
 

@@ -4,6 +4,7 @@ using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Membership;
@@ -138,7 +139,7 @@ internal static class TakeoverPolicy
     }
 
     /// <summary>How long the other may fence first, apart from the delays of its devices.</summary>
-    public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach)
+    public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach, TimeSpan lost)
     {
         var snapshot = input.Snapshot;
         var self = input.Self;
@@ -146,9 +147,10 @@ internal static class TakeoverPolicy
         var declared = PriorityFencing.Of(snapshot, self, other);
         if (!MayFenceBack(input))
         {
-            return declared;
+            return Waits.Longest(declared - lost, TimeSpan.Zero);
         }
 
+        reach = reach == DeviceReach.Steady && lost > FenceRace.AskInterval ? DeviceReach.Unclear : reach;
         var mayBeHit = input.HasStoodStill || IsAimedAt(snapshot, self);
         if (!input.Evidence.IsHeard && !mayBeHit && GoesFirst(snapshot, self, other, sign, reach))
         {
@@ -157,7 +159,7 @@ internal static class TakeoverPolicy
 
         var turn = Turn(snapshot, self, other, sign, isLate: mayBeHit || input.BeginsLate);
         var outage = reach == DeviceReach.Regained ? FenceRace.OutageWait(snapshot, self, other) : TimeSpan.Zero;
-        return declared + turn + outage;
+        return FenceRace.UntilNextTurn(snapshot, self, other, declared + turn + outage, lost);
     }
 
     /// <summary>The same for a survivor to which nothing else has happened.</summary>

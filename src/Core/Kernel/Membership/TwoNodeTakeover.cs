@@ -53,13 +53,16 @@ internal sealed partial class TwoNodeTakeover(
         : input.MayOutlastWatchdog && arbitrated.TimeLeft is { Ticks: > 0 } left
             ? (input.Other,
                 $"it holds the arbiter's lease, and waits {Math.Ceiling(left.TotalSeconds)} s more for the watchdog of {input.Other}")
+        : _failure is not null && _lastTurn?.WaitLeft is { Ticks: > 0 } turn
+            ? (input.Other, $"it fences in {Math.Ceiling(turn.TotalSeconds)} s, so that not both are switched off")
         : _failure is { } failure ? (input.Other, $"fencing failed: {failure.Problem}")
         : _lastTurn?.Overdue(input.Snapshot) is { } device ? (input.Other, $"{device} does not answer")
         : null;
 
-    /// <summary>Whether this node only waits for the other's watchdog, so that nobody has anything to do.</summary>
+    /// <summary>Whether this node only waits for its turn or the other's watchdog, and needs nobody.</summary>
     public bool ContinuesByItself =>
-        Observe() is { MayOutlastWatchdog: true } input && TakeoverPolicy.Objection(input) is null;
+        Observe() is { } input && (input.MayOutlastWatchdog || _lastTurn?.WaitLeft > TimeSpan.Zero)
+        && TakeoverPolicy.Objection(input) is null;
 
     private bool IsWholePair => raft.Status is { HasQuorum: true } status && TakeoverPolicy.Other(status) is not null;
 
@@ -297,7 +300,8 @@ internal sealed partial class TwoNodeTakeover(
         var needsLease = input.Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease;
         bool IsWanted() => isWanted() && (!needsLease || lease.HeldFor is not null);
         _lastTurn = needsLease ? null : new FencingTurn(
-            (sign, reach) => TakeoverPolicy.Wait(input, sign, reach), isWanted, _lastTurn, power, rival, events, time);
+            (sign, reach, lost) => TakeoverPolicy.Wait(input, sign, reach, lost), isWanted,
+            _lastTurn, power, rival, events, time);
         async Task VerifiedAsync(string device)
         {
             if (needsLease)

@@ -323,6 +323,27 @@ internal sealed class FirstDay
     }
 
     [Scenario(2, Hazards.Administration)]
+    public static void Rings_AreCutWhileBoardsFail_TheSpareLevelsLeaveOneHostOn(Script script)
+    {
+        var pair = new FirstDay(script);
+        Expect(pair.Apply(pair._serving, string.Join("; ", pair._site.Hosts.Select(host =>
+            $"FenceDevice pdu{host.Id} = agent: fence_model, parameters: {{ ip: 10.0.0.{210 + host.Id} }}; "
+            + $"FencingLevel spare{host.Id} = node: {host.Name}, level: 2, devices: [{{ device: pdu{host.Id} }}]"))));
+        script.Wait(10);
+        pair._boards.CutsPassArp = pair.Random.OneIn(2);
+        pair._boards.ActsAfterMs[pair._serving] = pair._boards.ActsAfterMs[pair._idle] = 19_000;
+        foreach (var host in pair._site.Hosts.Where(_ => !pair.Random.OneIn(3)))
+        {
+            pair._boards.FailsAfterMs[$"bmc{host.Id}"] = pair.Random.Next(45_000);
+        }
+
+        script.Isolate(pair._idle);
+
+        script.Wait(60);
+        pair.ExpectSurvivor();
+    }
+
+    [Scenario(2, Hazards.Administration)]
     public static void Password_IsCorrectedOnTheSurvivor_FencesAndIsStored(Script script)
     {
         var pair = new FirstDay(script);

@@ -25,6 +25,9 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>The hosts whose board has no power.</summary>
     public HashSet<SimulatedHost> Dead { get; } = [];
 
+    /// <summary>The devices that fail, each after this many milliseconds.</summary>
+    public Dictionary<string, int> FailsAfterMs { get; } = [];
+
     /// <summary>Whether the cuts of the network are those of a firewall, and not of cables or ports.</summary>
     public bool CutsPassArp { get; set; }
 
@@ -57,6 +60,12 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         if (request.Action == FenceAction.Off && int.TryParse(request.Parameters.GetValueOrDefault("delay"), out var s))
         {
             await Task.Delay(s * Second, time, ct);
+        }
+
+        if (FailsAfterMs.TryGetValue(request.Device, out var ms))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(ms), time, ct);
+            throw new TimeoutException();
         }
 
         await ReachAsync(from, request.Node, time, ct);
