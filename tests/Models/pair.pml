@@ -4,6 +4,7 @@
  * had lost them: it could then begin its turn while the loser's request is on its way.
  * The ports of a restarted switch return one by one. ARP passes a firewall, but no dead or isolated port. Instead of an
  * outage, the hosts may freeze twice in all. Neither host needs its own BMC, so that may be out of its reach.
+ * While the rings are cut, each host may also lose time with a failing level before its spare one answers.
  * Time passes in ticks, in each of which both hosts take a step.
  */
 #define GRACE 2
@@ -42,7 +43,7 @@
 #define goes_first (seems_frozen || (gone && reaches_own[me] && !was_out[me]))
 #define goes_last false
 #else
-#define goes_first (seems_frozen || (gone && loser_idle && me == 1 && !was_out[me]))
+#define goes_first (seems_frozen || (gone && loser_idle && me == 1 && !was_out[me] && lost[me] == 0))
 #define goes_last (gone && loser_idle && me == 0)
 #endif
 
@@ -54,14 +55,21 @@
 
 #define turn (me * LOSERS_WAIT + (goes_last || may_be_hit) * 2 * LOSERS_WAIT + was_out[me] * OUTAGE_WAIT)
 
+#define ROUND (2 * LOSERS_WAIT)
+#ifdef MISSED_TURN_IGNORED
+#define next_turn turn
+#else
+#define next_turn (lost[me] <= turn -> turn - lost[me] : (ROUND - (lost[me] - turn) % ROUND) % ROUND)
+#endif
+
 mtype = { member, suspecting, asking, waiting, sending, verifying, alone };
 
 mtype phase[2] = member;
 byte timer[2], lands[2], deaf[2];
 bool on[2] = true, reaches[2] = true, serves[2];
 bool rings = true, outage_over, shared_switch, needless;
-bool arp_passes, handshake_passes, loser_idle, reaches_own[2], was_out[2], frozen[2];
-byte thawed[2], freezes, last_port;
+bool arp_passes, handshake_passes, loser_idle, reaches_own[2], was_out[2], frozen[2], levels_fail;
+byte thawed[2], freezes, last_port, lost[2];
 
 inline step(me) {
     if
@@ -93,7 +101,9 @@ inline step(me) {
 #else
             :: phase[me] == asking && reaches[me] ->
 #endif
-                phase[me] = waiting; timer[me] = LAST_LOOK + (goes_first && !may_be_hit -> 0 : turn)
+                phase[me] = waiting; timer[me] = LAST_LOOK + (goes_first && !may_be_hit -> 0 : next_turn);
+                lost[me] = 0
+            :: phase[me] == asking && levels_fail && lost[me] < 2 * ROUND -> lost[me]++
             :: else -> was_out[me] = was_out[me] || phase[me] == asking
             fi;
             if
@@ -141,6 +151,8 @@ init {
         if
         :: skip
         :: arp_passes = true
+        :: levels_fail = true
+        :: levels_fail = true; arp_passes = true
         :: arp_passes = true; handshake_passes = true
         :: rings = true; freezes = 2
         :: reaches[0] = false
