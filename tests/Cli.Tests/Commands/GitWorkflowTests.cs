@@ -27,6 +27,18 @@ public class GitWorkflowTests
         """;
 
     [Fact]
+    public async Task Diff_AResourceThatACommandHasDisabled_Differs()
+    {
+        await using var cluster = await DeclaredCluster.StartAsync(
+            Web.Replace("spec: {", "spec: { targetRole: Stopped,", StringComparison.Ordinal));
+
+        var run = await RunAsync(cluster, Web, "diff --exit-code");
+
+        Assert.Equal(ExitCodes.Different, run.ExitCode);
+        Assert.Contains("Resource/web stays disabled", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Diff_Manifests_ShowsEachFieldAndChangesNothing()
     {
         await using var cluster = await DeclaredCluster.StartAsync(Declared);

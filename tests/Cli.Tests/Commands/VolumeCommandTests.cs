@@ -18,6 +18,8 @@ public class VolumeCommandTests
     [InlineData("create vm mail --memory 1G --disk fast:8M --user-data /bin/sh", "unpack a compressed file")]
     [InlineData("create volume new fast:8M --nfs c --address 10.0.0.9", "--directory")]
     [InlineData("create volume new fast:8M --nfs c --directory /srv", "--address: expected an address")]
+    [InlineData("create volume new fast:8M --nfs c --directory /srv --address 10.1.4/24", "expected an address")]
+    [InlineData("create volume new fast:8M --nfs c --directory /srv --address 10.1.4.9/99", "a prefix length")]
     [InlineData("create volume new fast:8M --iscsi c --directory /srv", "neither a directory")]
     [InlineData("create volume new fast:8M --iscsi c --address 10.0.0.9", "no iscsi driver")]
     [InlineData("create volume snapshots fast:8M", "LVM's 'snapshot'")]

@@ -3,6 +3,7 @@ using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.State;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
+using Simulation.Cluster.Fields;
 using Simulation.Cluster.Scenarios;
 using static Simulation.Cluster.Scenarios.Script;
 
@@ -124,6 +125,20 @@ internal sealed partial class Mistakes
         Expect(site.Apply("Resource web = parameters: { id: y }; Order after = first: db, then: web"));
         Expect(site.Apply("Resource db = parameters: { id: z }, targetRole: Stopped") && site.Places == "");
         Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n1", Force = true } }));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Wait_AfterAnEdit_EndsOnlyWhenTheNewVersionRuns(Script script)
+    {
+        var site = new Mistakes(script);
+        script.Wait(5);
+        script.World.Agents!.Slow = "db";
+        site._commands.Call(
+            site.First.Core!, new ApplyRequest { Objects = { Stage.Read("Resource db = parameters: { id: y }") } });
+
+        var answer = script.Ask(site.First, core => core.Operations.Wait(new() { Started = "db" }, Script.Call));
+
+        Expect(answer.Reached && site.Places == "y@n1");
     }
 
     private Assessment Standby(string node, bool force) => _site.Script.Ask(
