@@ -22,7 +22,7 @@ public class Cluster : IAsyncDisposable
     public Cluster(Lab lab, ClusterOptions options, CancellationToken cancellation)
     {
         (Lab, Options, Cancellation) = (lab, options, cancellation);
-        var hosts = lab.Topology.Hosts.Where(host => host.Name != options.Workstation)
+        var hosts = lab.Topology.Hosts.Where(host => host.Name != options.Workstation && !host.IsDevice)
             .Where(host => host.HasSystemd || host.Networks.Contains(LabTopology.FirstRing)).ToList();
         HasMachines = hosts.Exists(host => host.Machine is not null);
         HasSystemd = hosts.Exists(host => host.HasSystemd);

@@ -14,6 +14,9 @@ public sealed record HostSpec(string Name, int Number, IReadOnlyList<string> Net
     /// </summary>
     public bool HasSystemd { get; init; }
 
+    /// <summary>Gets whether it plays a device on a ring's network, such as a BMC, and so is no node.</summary>
+    public bool IsDevice { get; init; }
+
     /// <summary>Gets the Debian packages that such a container has besides those of every one.</summary>
     public IReadOnlyList<string> Packages { get; init; } = [];
 

@@ -29,8 +29,8 @@ internal sealed class PairSite
         [
             new("n1", 1, [LabTopology.FirstRing, LabTopology.Service]),
             new("n2", 2, [LabTopology.FirstRing, LabTopology.Service]),
-            new("bmc1", 201, [LabTopology.FirstRing]),
-            new("bmc2", 202, [LabTopology.FirstRing]),
+            new("bmc1", 201, [LabTopology.FirstRing]) { IsDevice = true },
+            new("bmc2", 202, [LabTopology.FirstRing]) { IsDevice = true },
             LabTopology.Demo.Host("client"),
         ]);
 
