@@ -33,17 +33,6 @@ public sealed record Outlook(GetStatusResponse Status, GetPlanResponse Plan)
     /// <summary>Returns what is planned for the instances of a resource.</summary>
     public IEnumerable<PlannedAction> ActionsOf(string resource) => _actions[resource];
 
-    /// <summary>Returns the instances of some resources that are acted on, and those that wait for them.</summary>
-    public IEnumerable<string> Following(IEnumerable<ResourceStatus> resources)
-    {
-        var own = resources.SelectMany(resource => ActionsOf(resource.Name)).Select(action => action.Id).ToHashSet();
-        foreach (var action in Plan.Actions.Where(action => own.Contains(action.Id) || own.Overlaps(action.After)))
-        {
-            own.Add(action.Id);
-            yield return action.Resource;
-        }
-    }
-
     /// <summary>Returns why a pending or supposed move is not granted; null where it is.</summary>
     public string? AgainstMove(string name) =>
         Plan.Notices.FirstOrDefault(notice => notice.Code == "move-impossible" && notice.Resource == name)?.Message;

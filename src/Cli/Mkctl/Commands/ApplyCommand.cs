@@ -53,8 +53,6 @@ internal sealed class ApplyCommand : ClusterCommand
             await _manifests.ReadAsync(session, session.Value(_overwrite), cancellation);
         var (objects, dryRun) = (manifests.Select(m => m.Object).ToList(), session.Value(_dryRun));
         var waits = _wait.IsGiven(session) && !dryRun;
-        var tracker = new GoalTracker(session, new AppliedGoal(objects, pruned) { Undo = "" }) { Waits = waits };
-        await tracker.RememberAsync(cancellation);
         var answer = await ManifestApplier.ApplyAsync(session, manifests, dryRun, cancellation, pruned: pruned);
         if (!session.IsForPeople)
         {
@@ -72,7 +70,14 @@ internal sealed class ApplyCommand : ClusterCommand
 
         if (waits)
         {
-            await tracker.FinishAsync(cancellation);
+            var goal = Goal.OfApplied([.. objects, .. pruned]);
+            goal.TouchesAll &= answer.Revision > 0;
+            await new GoalTracker(session, "Applying the manifests", goal) { Waits = true }
+                .FinishAsync(answer.Revision, cancellation);
+        }
+
+        if (_wait.IsGiven(session))
+        {
             RequireEnabled(answer);
         }
 
@@ -84,7 +89,7 @@ internal sealed class ApplyCommand : ClusterCommand
         if (answer.Results.Where(one => one.StaysDisabled).Select(one => one.Object.Name).ToList() is [_, ..] names)
         {
             throw new CommandFailure(
-                ExitCodes.Failed, $"The manifests are applied, but a command has disabled {string.Join(", ", names)}.",
+                ExitCodes.Failed, $"The manifests are accepted, but a command has disabled {string.Join(", ", names)}.",
                 $"Run 'mkctl enable {string.Join(' ', names)}', or give targetRole a value in the manifest.");
         }
     }

@@ -3,6 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Cli.Manifests;
+using Microkernel.Cli.Output;
 using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -65,14 +66,9 @@ internal sealed class DeleteCommand : ClusterCommand
         var request = new DeleteRequest { DryRun = session.Value(_dryRun), Force = session.IsForced };
         request.Objects.Add(References(session));
         var resources = request.Objects.Where(o => o.Kind == "Resource").Select(o => o.Name).ToHashSet();
-        var goal = new EndGoal(
-            "Stopping the deleted resources",
-            (resource, _) => resource.Deleted && resources.Contains(resource.Name))
-        {
-            Undo = string.Empty,
-        };
-        var tracker = _goal.Pursue(session, goal);
-        await tracker.RememberAsync(cancellation);
+        var goal = Goal.Of(ResourceTarget.Stopped, resources);
+        goal.TouchesAll = request.Objects.Count > resources.Count;
+        var tracker = _goal.Pursue(session, "Stopping the deleted resources", goal);
         var answer = await session.CallAsync(
             $"Deleting {request.Objects.Count} objects",
             (invoker, options) => new ObjectService.ObjectServiceClient(invoker).DeleteAsync(request, options),
@@ -80,7 +76,7 @@ internal sealed class DeleteCommand : ClusterCommand
         var names = request.Objects.Select(o => $"{o.Kind}/{o.Name}").ToList();
         var suffix = request.DryRun ? " deleted (dry run)" : " deleted";
         session.Print(answer, names, () => names.ForEach(name => session.Out.WriteLine(name + suffix)));
-        Outlooks.Warn(session, answer.Warnings);
+        WarningLines.Warn(session, answer.Warnings);
         if (request.DryRun && session.IsForPeople)
         {
             session.Out.WriteLine();
@@ -89,7 +85,7 @@ internal sealed class DeleteCommand : ClusterCommand
         }
         else if (!request.DryRun)
         {
-            await tracker.FinishAsync(cancellation);
+            await tracker.FinishAsync(answer.Revision, cancellation);
         }
 
         return ExitCodes.Ok;

@@ -3,6 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Drills;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
+using Microkernel.Cli.Output;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -131,7 +132,7 @@ internal sealed class DrillCommand : ClusterCommand
         var loss = report.Losses.FirstOrDefault(one => one.Node == node)
             ?? throw new CommandFailure(
                 ExitCodes.Refused, $"{node} is not online; nothing was done.", "See 'mkctl status'.");
-        var findings = Outlooks.Few(report.Findings.Where(finding => finding.Losses.Count == 0
+        var findings = WarningLines.Few(report.Findings.Where(finding => finding.Losses.Count == 0
             || finding.Losses.Contains(node)).Select(finding => finding.Message));
         if (loss.Verdict == DrillVerdict.Fails && !session.Value(_force))
         {
@@ -140,7 +141,7 @@ internal sealed class DrillCommand : ClusterCommand
                 "Fix what is named above and repeat, or add --force.", findings);
         }
 
-        Outlooks.Warn(session, findings);
+        WarningLines.Warn(session, findings);
         return loss;
     }
 }

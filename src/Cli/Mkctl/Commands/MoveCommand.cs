@@ -71,17 +71,19 @@ internal sealed class MoveCommand : ClusterCommand
         }
 
         var before = await session.ReadStatusAsync($"Asking where {name} runs", cancellation);
-        var tracker = _goal.Pursue(session, new MoveGoal(request, before) { Undo = $"mkctl cancel {name}" });
+        var tracker = _goal.Pursue(session, $"Moving {name}", Goal.Of(request, before), $"mkctl cancel {name}");
         await tracker.CheckAsync(supposed, cancellation);
         request.Force = tracker.Forces;
         var answer = await session.CallAsync(
             $"Moving {name}",
             (invoker, options) => new OperationService.OperationServiceClient(invoker).MoveAsync(request, options),
             cancellation);
-        var moved = (await tracker.FinishAsync(cancellation))?.Of([name]).ToList();
+        var moved = await tracker.FinishAsync(answer.Revision, cancellation, answer.Obstacles) is null
+            ? null
+            : (await session.ReadStatusAsync($"Asking where {name} runs", cancellation)).Of([name]).ToList();
         session.Print(answer, [$"Resource/{name}"], () => session.Out.WriteLine(moved is null
             ? $"{name} is to move {(answer.Node.Length > 0 ? $"to {answer.Node}" : "away from where it runs")}; follow it with 'mkctl status'."
-            : $"{name} {(moved.Exists(one => one.Cloned) ? "is promoted" : "runs")} on {string.Join(", ", moved.SelectMany(MoveGoal.PlacesOf).Distinct())}."));
+            : $"{name} {(moved.Exists(one => one.Cloned) ? "is promoted" : "runs")} on {string.Join(", ", moved.SelectMany(StatusQueries.PlacesOf).Distinct())}."));
         return ExitCodes.Ok;
     }
 }

@@ -18,12 +18,12 @@ namespace Microkernel.Cli.Commands;
 /// <param name="SupposeAsync">Returns the question where it would lead to; null where nobody can tell.</param>
 internal sealed record NodeSwitch(
     string Name, string Description, (string Line, string Remark) Example,
-    Func<CommandSession, string, CancellationToken, Task<IMessage>> SetAsync, string Begun, string Done,
+    Func<CommandSession, string, CancellationToken, Task<NodeSwitch.Answer>> SetAsync, string Begun, string Done,
     NodeTarget Target, string Undo,
     Func<CommandSession, string, CancellationToken, Task<GetPlanRequest>>? SupposeAsync = null)
 {
     /// <summary>Gets whether nothing is to run on the node afterwards.</summary>
-    public bool Empties => Target.Empties;
+    public bool Empties => Target.Empties();
 
     /// <summary>Gets <c>mkctl standby</c>.</summary>
     public static NodeSwitch Standby { get; } = new(
@@ -41,7 +41,7 @@ internal sealed record NodeSwitch(
         ("mkctl unstandby vapp1", "When the work is done."),
         (session, node, cancellation) => SetStandbyAsync(session, node, standby: false, cancellation),
         "is out of standby and may run resources again.", "is out of standby, and no resource is moving.",
-        NodeTarget.Unstandby,
+        NodeTarget.Active,
         "mkctl standby", (_, node, _) => Task.FromResult(new GetPlanRequest { ActiveNodes = { node } }));
 
     /// <summary>Gets <c>mkctl node down</c>.</summary>
@@ -52,7 +52,7 @@ internal sealed record NodeSwitch(
         (session, node, cancellation) => SetLeaveAsync(session, node, leave: true, cancellation),
         "is leaving. You can switch it off once 'mkctl status' shows it as offline.",
         "is offline and may be switched off.",
-        NodeTarget.Down, "mkctl node up", SupposeLeaveAsync);
+        NodeTarget.Offline, "mkctl node up", SupposeLeaveAsync);
 
     /// <summary>Gets <c>mkctl node up</c>.</summary>
     public static NodeSwitch Up { get; } = new(
@@ -60,41 +60,38 @@ internal sealed record NodeSwitch(
         ("mkctl node up vapp1", "When it is up again."),
         (session, node, cancellation) => SetLeaveAsync(session, node, leave: false, cancellation),
         "joins as soon as its heartbeats arrive.", "is online.",
-        NodeTarget.Up, "mkctl node down");
+        NodeTarget.Online, "mkctl node down");
 
-    /// <summary>Returns the goal of switching some nodes.</summary>
-    /// <param name="doing">What the command does.</param>
-    /// <param name="isMeant">Tells whether a node is one of them.</param>
-    /// <param name="undo">The command that takes it back.</param>
-    public Goal GoalOf(string doing, Func<string, bool> isMeant, string undo) =>
-        Target.GoalOf(doing, isMeant, undo);
-
-    /// <summary>Returns the question for the plan after a node has gone down, or for null all.</summary>
-    public static async Task<GetPlanRequest> SupposeLeaveAsync(
-        CommandSession session, string? name, CancellationToken cancellation)
+    /// <summary>It sends the object, since an earlier core would pass over a checked leave.</summary>
+    private static async Task<GetPlanRequest> SupposeLeaveAsync(
+        CommandSession session, string name, CancellationToken cancellation)
     {
-        var nodes = name is null
-            ? await DeclaredObjects.ListAsync(session, "Node", cancellation)
-            : await DeclaredObjects.FindAsync(session, [$"node/{name}"], cancellation);
-        return new GetPlanRequest
-        {
-            Objects = { nodes.Select(node => new V1.Object(node) { Node = new NodeSpec(node.Node) { Leave = true } }) },
-        };
+        var nodes = await DeclaredObjects.FindAsync(session, [$"node/{name}"], cancellation);
+        return new GetPlanRequest { Objects = { nodes.Select(one => new V1.Object(one) { Node = { Leave = true } }) } };
     }
 
-    private static async Task<IMessage> SetStandbyAsync(
-        CommandSession session, string node, bool standby, CancellationToken cancellation) =>
-        await session.CallAsync(
+    private static async Task<Answer> SetStandbyAsync(
+        CommandSession session, string node, bool standby, CancellationToken cancellation)
+    {
+        var answer = await session.CallAsync(
             $"Setting {node} {(standby ? "standby" : "unstandby")}",
             (invoker, options) => new Client(invoker).SetStandbyAsync(
                 new SetStandbyRequest { Node = node, Standby = standby, Force = session.IsForced }, options),
             cancellation);
+        return new(answer, answer.Revision, answer.Obstacles);
+    }
 
-    private static async Task<IMessage> SetLeaveAsync(
-        CommandSession session, string node, bool leave, CancellationToken cancellation) =>
-        await session.CallAsync(
+    private static async Task<Answer> SetLeaveAsync(
+        CommandSession session, string node, bool leave, CancellationToken cancellation)
+    {
+        var answer = await session.CallAsync(
             $"Asking {node} to go {(leave ? "down" : "up")}",
             (invoker, options) => new Client(invoker).SetLeaveAsync(
                 new SetLeaveRequest { Node = node, Leave = leave, Force = session.IsForced }, options),
             cancellation);
+        return new(answer, answer.Revision, answer.Obstacles);
+    }
+
+    /// <summary>A response, with the fields that both kinds have.</summary>
+    public sealed record Answer(IMessage Message, long Revision, IEnumerable<string> Obstacles);
 }

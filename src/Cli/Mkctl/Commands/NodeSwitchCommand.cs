@@ -40,18 +40,19 @@ internal sealed class NodeSwitchCommand : ClusterCommand
         }
 
         var doing = $"{(_switch.Empties ? "Emptying" : "Taking back")} {node}";
-        var goal = _switch.GoalOf(doing, name => name == node, $"{_switch.Undo} {node}");
-        var tracker = _goal.Pursue(session, goal);
+        var tracker = _goal.Pursue(session, doing, Goal.Of(_switch.Target, node), $"{_switch.Undo} {node}");
         if (_switch.Empties && !tracker.Forces)
         {
             await tracker.CheckAsync(await _switch.SupposeAsync!(session, node, cancellation), cancellation);
         }
 
-        await tracker.RememberAsync(cancellation);
-        var answer = await _switch.SetAsync(session, node, cancellation);
-        var done = await tracker.FinishAsync(cancellation) is not { } status ? _switch.Begun
-            : goal.Risk(status) is null ? _switch.Done
-            : "is offline.";
+        var (answer, revision, obstacles) = await _switch.SetAsync(session, node, cancellation);
+        var done = await tracker.FinishAsync(revision, cancellation, obstacles) switch
+        {
+            null => _switch.Begun,
+            { Reached: false } when _switch == NodeSwitch.Down => "is offline.",
+            _ => _switch.Done,
+        };
         session.Print(answer, [$"Node/{node}"], () => session.Out.WriteLine($"{node} {done}"));
         return ExitCodes.Ok;
     }

@@ -3,7 +3,7 @@ using Microkernel.Cli.CommandLine;
 
 namespace Microkernel.Cli.Goals;
 
-/// <summary>The options of commands that have a <see cref="Goal"/>.</summary>
+/// <summary>The options of commands that have a goal.</summary>
 internal sealed class GoalOptions
 {
     private readonly WaitOption _wait = new();
@@ -26,6 +26,6 @@ internal sealed class GoalOptions
     }
 
     /// <summary>Begins to pursue a goal as the user wants it.</summary>
-    public GoalTracker Pursue(CommandSession session, Goal goal) =>
-        new(session, goal) { Waits = _wait.IsGiven(session), Forces = session.Value(_force) };
+    public GoalTracker Pursue(CommandSession session, string doing, V1.WaitRequest goal, string undo = "") =>
+        new(session, doing, goal, undo) { Waits = _wait.IsGiven(session), Forces = session.Value(_force) };
 }

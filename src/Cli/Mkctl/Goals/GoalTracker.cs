@@ -1,35 +1,20 @@
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
-using Microkernel.Model;
+using Microkernel.Cli.Output;
+using Microkernel.Cli.Plans;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Goals;
 
-/// <summary>
-/// Tracks the goal of a command: refuses beforehand what cannot happen, and afterwards waits until the goal is reached
-/// or known to fail, or warns of what has to wait.
-/// </summary>
-internal sealed class GoalTracker(CommandSession session, Goal goal)
+/// <summary>Asks the cluster about the goal of a command, and turns its answers into output and exit codes.</summary>
+/// <param name="session">The command's session.</param>
+/// <param name="doing">What the command does, as "Moving web".</param>
+/// <param name="goal">What it is to bring about.</param>
+/// <param name="undo">The command that takes the request back.</param>
+internal sealed class GoalTracker(CommandSession session, string doing, WaitRequest goal, string undo = "")
 {
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>
-    /// So long probes are waited for before a change whose fate depends on them; after that it is taken with a warning.
-    /// </summary>
-    private static readonly TimeSpan ProbePatience = TimeSpan.FromSeconds(10);
-
-    /// <summary>
-    /// Plan and status are read one after the other: an obstacle counts when so many looks in a row have seen it.
-    /// </summary>
-    private const int ObstacleLooks = 4;
-
-    /// <summary>How long a service may stay down while agents have yet to report where it can run.</summary>
-    private static readonly TimeSpan ScorePatience = TimeSpan.FromMinutes(1);
-
-    private HashSet<string> _ranBefore = [];
-    private List<string> _activeBefore = [];
-    private List<ResourceFailure> _failedBefore = [];
+    /// <summary>The change is made: a warning is not worth a longer wait.</summary>
+    private static readonly TimeSpan WarningTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>Gets whether the user waits for the goal.</summary>
     public bool Waits { get; init; }
@@ -37,29 +22,11 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
     /// <summary>Gets whether the user asks for it whatever is in the way.</summary>
     public bool Forces { get; init; }
 
-    /// <summary>Gets or sets whether it is worth a warning that other resources can run nowhere afterwards.</summary>
-    public bool WarnsOfOthers { get; set; } = true;
-
     private TimeProvider Time => session.Terminal.Time;
 
-    /// <summary>Notes what runs before the change, so that the wait fails if any of it stays down.</summary>
-    public void Remember(GetStatusResponse before)
-    {
-        _ranBefore = [.. Outages.Running(before)];
-        _activeBefore = [.. before.Resources.Where(one => one.Nodes.Count > 0).Select(one => one.Name)];
-        _failedBefore = [.. before.Resources.SelectMany(resource => resource.Failures)];
-    }
+    private string TakeBack => undo.Length > 0 ? $" To take the request back: {undo}" : string.Empty;
 
-    /// <summary>Reads the status for <see cref="Remember"/>, unless a check has done so.</summary>
-    public async Task RememberAsync(CancellationToken cancellation)
-    {
-        if (Waits && !Forces && _ranBefore.Count == 0)
-        {
-            Remember(await session.ReadStatusAsync("Asking for the status", cancellation));
-        }
-    }
-
-    /// <summary>Has the change planned, and refuses it if it would not reach the goal.</summary>
+    /// <summary>Refuses a change that the cluster would only keep pending.</summary>
     /// <param name="supposed">The change.</param>
     /// <param name="cancellation">Ends it early.</param>
     /// <param name="withLaterSteps">The change with what a script may do next; if that reaches the goal, it is not
@@ -74,40 +41,32 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
             return;
         }
 
+        // The last one names the risks that --force would accept, if there are any.
         throw new CommandFailure(
-            ExitCodes.Refused, $"{goal.Doing} is not possible now; nothing was changed.",
+            ExitCodes.Refused, $"{doing} is not possible now; nothing was changed.",
             "Fix what is named above and repeat. With --force the request is taken, and is pending until it can be fulfilled.",
-            obstacles);
+            [.. WarningLines.Few(obstacles.SkipLast(1)), obstacles[^1]]);
     }
 
-    /// <summary>
-    /// After the change: waits for the goal and returns the status then, or warns of obstacles and returns null.
-    /// </summary>
+    /// <summary>After the change: waits for the goal, or warns of obstacles and returns null.</summary>
+    /// <param name="revision">The revision of the change.</param>
+    /// <param name="cancellation">Ends it early.</param>
+    /// <param name="obstacles">The obstacles to the goal, if the change's answer has them.</param>
     /// <exception cref="CommandFailure">The wait met an obstacle, or took too long.</exception>
-    public async Task<GetStatusResponse?> FinishAsync(CancellationToken cancellation)
+    public async Task<WaitResponse?> FinishAsync(
+        long revision, CancellationToken cancellation, IEnumerable<string>? obstacles = null)
     {
+        var calls = new WaitCalls(session, new WaitRequest(goal) { Revision = revision });
         if (!Waits)
         {
-            await Outlooks.WarnAsync(
-                session,
-                outlook => goal.Obstacles(outlook).Select(obstacle => $"not possible yet: {obstacle}")
-                    .ToList() is [_, ..] own ? own : Others(outlook),
-                cancellation);
+            obstacles ??= await calls.ObstaclesAsync(WarningTimeout, cancellation);
+            WarningLines.Warn(session, obstacles.Select(obstacle => $"not possible yet: {obstacle}"));
             return null;
         }
 
         try
         {
-            var outlook = await WaitAsync(cancellation);
-            var risk = goal.Risk(outlook.Status) ?? NotBack(outlook) ?? await OutageAsync(outlook, cancellation);
-            if (risk is not null && !Forces)
-            {
-                throw new CommandFailure(
-                    ExitCodes.Failed, $"{goal.Doing} has ended, but {risk}.", $"See 'mkctl status'.{TakeBack}");
-            }
-
-            Outlooks.Warn(session, Others(outlook).Prepend(risk).OfType<string>());
-            return outlook.Status;
+            return Conclude(await WaitAsync(calls, cancellation));
         }
         catch (OperationCanceledException)
         {
@@ -116,147 +75,56 @@ internal sealed class GoalTracker(CommandSession session, Goal goal)
         }
     }
 
-    private string TakeBack => goal.Undo.Length > 0 ? $" To take the request back: {goal.Undo}" : string.Empty;
-
-    /// <summary>Names a resource that ran before, and is down because its start has failed since.</summary>
-    private string? NotBack(Outlook outlook) => (
-        from resource in outlook.Status.Resources
-        where _activeBefore.Contains(resource.Name) && !resource.Disabled
-            && resource.Instances.All(instance => instance.State != RunState.Started)
-        from failure in resource.Failures
-        where failure.Operation == "start" && !_failedBefore.Contains(failure)
-        select $"{resource.Name} did not come back: its start failed on {failure.Node}: {failure.Reason}")
-        .FirstOrDefault();
-
-    /// <summary>Describes the services that ran before and stay down; null if there are none.</summary>
-    private async Task<string?> OutageAsync(Outlook outlook, CancellationToken cancellation)
+    private async Task<IReadOnlyList<string>> ObstaclesAsync(GetPlanRequest supposed, CancellationToken cancellation)
     {
-        var down = Outages.Lasting(_ranBefore, outlook).Select(resource => resource.Name).ToHashSet();
-        if (down.Count == 0 || !WarnsOfOthers || (goal.IsLeave && await HasShutdownLockAsync(cancellation)))
+        try
         {
-            return null;
+            return (await PlanView.AskAsync(session, new(supposed) { Goal = goal }, cancellation)).Obstacles;
         }
-
-        var (begun, stuckLooks) = (Time.GetTimestamp(), 0);
-        while (Outages.Among(down, outlook) is [_, ..] still)
+        catch (CommandFailure e) when (e.ExitCode is not (ExitCodes.Unreachable or ExitCodes.Timeout))
         {
-            var waited = Time.GetElapsedTime(begun);
-            var isStuck = Outages.IsDecided(down, outlook)
-                || (waited > ScorePatience && Outages.Lasting(down, outlook).Count > 0);
-            stuckLooks = isStuck ? stuckLooks + 1 : 0;
-            if (stuckLooks == ObstacleLooks || waited > WaitOption.TimeoutOf(session))
-            {
-                return string.Join("; ", Outlooks.Few(still.Select(resource => Outages.Describe(resource, outlook))));
-            }
-
-            await Task.Delay(LookInterval, Time, cancellation);
-            outlook = await Outlooks.TryReadAsync(session, cancellation) ?? outlook;
+            // The call itself says better what is wrong with it.
+            return [];
         }
-
-        return null;
     }
 
-    private async Task<bool> HasShutdownLockAsync(CancellationToken cancellation) =>
-        (await DeclaredObjects.ListAsync(session, "Cluster", cancellation)).Any(one => one.Cluster.ShutdownLock);
-
-    private IEnumerable<string> Others(Outlook outlook) =>
-        WarnsOfOthers && outlook.Status.Quorate ? Outlooks.Nowhere(outlook, _activeBefore) : [];
-
-    /// <summary>Returns what keeps a supposed change from the goal for certain.</summary>
-    private async Task<List<string>> ObstaclesAsync(GetPlanRequest supposed, CancellationToken cancellation)
+    private async Task<WaitResponse> WaitAsync(WaitCalls calls, CancellationToken cancellation)
     {
-        var begun = Time.GetTimestamp();
-        while (await Progress.ShowAsync(session, "Planning", Outlooks.ReadAsync(session, supposed, cancellation))
-            is { Status.Quorate: true } outlook)
-        {
-            Remember(outlook.Status);
-            if (goal.HelpsAnyway(outlook.Status))
-            {
-                break;
-            }
-
-            var obstacles = Outlooks.Few(goal.Obstacles(outlook));
-            // Also one that is certain is looked at twice: an action may have ended between the plan and the status.
-            if (obstacles.Count == 0 || (outlook.KnowsWhatRuns && !goal.IsDecided(outlook))
-                || Time.GetElapsedTime(begun) > ProbePatience)
-            {
-                return goal.IsDecided(outlook) ? obstacles : [];
-            }
-
-            await Task.Delay(LookInterval, Time, cancellation);
-            if (goal.IsDecided(outlook) && await Outlooks.ReadAsync(session, supposed, cancellation) is { } again
-                && goal.IsDecided(again))
-            {
-                return Outlooks.Few(goal.Obstacles(again));
-            }
-        }
-
-        return [];
-    }
-
-    private async Task<Outlook> WaitAsync(CancellationToken cancellation)
-    {
-        var (begun, patience) = (Time.GetTimestamp(), WaitOption.TimeoutOf(session));
-        using var progress = new Progress(session, goal.Doing);
-        var (affected, last, obstacles, stuckLooks) = ((HashSet<string>?)null, (Outlook?)null, new List<string>(), 0);
+        using var progress = new Progress(session, doing);
+        var (begun, last) = (Time.GetTimestamp(), new WaitResponse { Missing = "no server answers" });
         do
         {
-            var looked = Time.GetTimestamp();
-            if (await Outlooks.TryReadAsync(session, cancellation) is { } outlook)
-            {
-                affected ??= [.. goal.Affected(outlook)];
-                var next = outlook.Plan.Actions.FirstOrDefault(action => affected.Contains(action.Resource));
-                var (status, missing) = (outlook.Status, goal.Missing(outlook.Status));
-                if (missing is null && (goal.AwaitsOthers ? next is null : status.Transition is null))
-                {
-                    return outlook;
-                }
-
-                if (goal.Postponed(status) is not null)
-                {
-                    // Nothing is planned yet. A resync takes hours, which count only against the user's own limit.
-                    (affected, begun) = (null, session.GivenTimeout is null ? looked : begun);
-                }
-
-                var migrations = Migrations.UnderWay(status);
-                if (migrations is not null && session.GivenTimeout is null)
-                {
-                    begun = looked;
-                }
-
-                (last, obstacles) = (outlook, missing is null ? [] : Outlooks.Few(goal.Obstacles(outlook)));
-                // An operator who forces it knows of an obstacle, and wants the rest done: a host that shuts down, for
-                // one.
-                stuckLooks = obstacles.Count > 0 && goal.IsDecided(outlook) && !(Forces && next is not null)
-                    ? stuckLooks + 1
-                    : 0;
-                if (stuckLooks == ObstacleLooks)
-                {
-                    throw new CommandFailure(
-                        ExitCodes.Failed, $"{goal.Doing} cannot be completed.",
-                        $"Fix what is named above; what is pending continues then.{TakeBack}", obstacles);
-                }
-
-                progress.Show(
-                    next is null
-                        ? missing ?? "other resources move"
-                        : migrations ?? $"{next.Operation} {next.Resource} on {next.Node}",
-                    status.Transition?.Done ?? 0, status.Transition?.Total ?? 0);
-            }
-            else if (await WaitOption.TryStatusAsync(session, cancellation) is { Transition: null } alone
-                && goal.Missing(alone) is null)
-            {
-                // A host that shuts down must not wait for a plan that its core cannot make.
-                return new Outlook(alone, new GetPlanResponse());
-            }
-
-            // The plan of a large cluster takes its time, and the leader needs the processor for its own.
-            await Task.Delay(LookInterval + Time.GetElapsedTime(looked), Time, cancellation);
+            var answer = await calls.NextAsync(cancellation);
+            last = answer ?? last;
+            begun = answer is { Unlimited: true } && session.GivenTimeout is null ? Time.GetTimestamp() : begun;
+            progress.Show(last.Activity.Length > 0 ? last.Activity : last.Missing, last.Done, last.Total);
         }
-        while (Time.GetElapsedTime(begun) < patience);
+        while (last is { Reached: false, Stuck: false, Risk: "" }
+            && Time.GetElapsedTime(begun) < WaitOption.TimeoutOf(session));
 
-        return (last is null ? "no server answers" : goal.Missing(last.Status)) is { } still
-            ? throw WaitOption.TooLong(goal.Doing, patience, still, obstacles)
-            : last!;
+        return last;
+    }
+
+    private WaitResponse Conclude(WaitResponse last)
+    {
+        var obstacles = WarningLines.Few(last.Obstacles);
+        switch (last)
+        {
+            case { Reached: true }:
+                return last;
+            case { InTargetState: true } when Forces:
+                WarningLines.Warn(session, obstacles.DefaultIfEmpty(last.Missing));
+                return last;
+            case { InTargetState: true, Stuck: true } or { Risk.Length: > 0 }:
+                var harm = string.Join("; ", obstacles.DefaultIfEmpty(last.Missing));
+                throw new CommandFailure(
+                    ExitCodes.Failed, $"{doing} has ended, but {harm}.", $"See 'mkctl status'.{TakeBack}");
+            case { Stuck: true }:
+                throw new CommandFailure(
+                    ExitCodes.Failed, $"{doing} cannot be completed.",
+                    $"Fix what is named above; what is pending continues then.{TakeBack}", obstacles);
+            default:
+                throw WaitOption.TooLong(doing, WaitOption.TimeoutOf(session), last.Missing, obstacles);
+        }
     }
 }

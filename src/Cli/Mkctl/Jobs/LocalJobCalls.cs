@@ -26,6 +26,7 @@ internal sealed class LocalJobCalls(CommandSession session, CancellationToken ca
         {
             var code = e.ExitCode switch
             {
+                _ when e.IsUnknownCall => StatusCode.Unimplemented,
                 ExitCodes.Unreachable or ExitCodes.Timeout => StatusCode.Unavailable,
                 ExitCodes.Refused when e.Next == RpcFailures.UseAnotherRole => StatusCode.PermissionDenied,
                 ExitCodes.Refused => StatusCode.FailedPrecondition,

@@ -36,12 +36,9 @@ internal static class ManifestApplier
             PlanView.Show(session, await PlanView.AskAsync(
                 session, new GetPlanRequest { Objects = { objects }, Deleted = { deleted } }, cancellation));
         }
-        else if (!dryRun && warns && !answer.AllPlaced
-            && answer.Results.Any(result => result.Change != Change.Unchanged))
+        else if (!dryRun && warns && answer.Results.Any(result => result.Change != Change.Unchanged))
         {
-            var names = objects.Select(item => item.Location?.Resource ?? item.Colocation?.Resource ?? item.Order?.Then
-                ?? item.Name());
-            await Outlooks.WarnOfNowhereAsync(session, names, cancellation);
+            WarningLines.Warn(session, answer.Obstacles);
         }
     }
 

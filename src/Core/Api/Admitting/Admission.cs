@@ -69,7 +69,7 @@ internal sealed class Admission(
         var change = new Change(before, after, force, new(() => survey.AskAsync(
             before, withAddresses: HostAddressRule.Added(before, after).Any(), ct)));
         var impacts = plan is null ? [] : await ImpactsAsync(change, new(before, expected, plan, earlierPlan), ct);
-        var risks = Enforce(await ObjectionsAsync(change, impacts, ct), force);
+        var risks = Enforce(await ObjectionsAsync(change, impacts, ct), impacts, force);
 
         // The wait for a node that does not answer is long enough for it to be declared lost.
         var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
@@ -129,14 +129,14 @@ internal sealed class Admission(
     }
 
     /// <summary>Returns the risks that are accepted.</summary>
-    private static List<string> Enforce(List<Objection> objections, bool force)
+    private static List<string> Enforce(List<Objection> objections, List<V1.Impact> impacts, bool force)
     {
         if (objections.Find(one => !one.IsRisk) is { } certain)
         {
-            throw CallErrors.Precondition(certain.Reason);
+            throw new RefusalException(CallErrors.Precondition(certain.Reason), impacts);
         }
 
         var risks = objections.ConvertAll(one => one.Reason);
-        return force || risks.Count == 0 ? risks : throw RiskErrors.Of(risks);
+        return force || risks.Count == 0 ? risks : throw new RefusalException(RiskErrors.Of(risks), impacts);
     }
 }

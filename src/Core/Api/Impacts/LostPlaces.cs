@@ -38,7 +38,7 @@ internal sealed class LostPlaces(PlanComparison change)
     {
         ShortfallCause.NotKnown => null,
         ShortfallCause.Disabled when IsNewDependency(end, shortfall) => ImpactCause.Constrained,
-        ShortfallCause.Disabled => ImpactCause.Requested,
+        ShortfallCause.Disabled => shortfall.Resource == end.Resource ? ImpactCause.Requested : ImpactCause.Dependent,
         ShortfallCause.Reserved => ImpactCause.Pinned,
         ShortfallCause.Drained when IsPinned(shortfall) => ImpactCause.Pinned,
         ShortfallCause.Drained or ShortfallCause.NodeUnavailable => ImpactCause.NodeUnavailable,
@@ -54,7 +54,7 @@ internal sealed class LostPlaces(PlanComparison change)
 
     private static string AdviceFor(ImpactCause cause) => cause switch
     {
-        ImpactCause.Requested or ImpactCause.Pinned or ImpactCause.GivesWay => "",
+        ImpactCause.Requested or ImpactCause.Dependent or ImpactCause.Pinned or ImpactCause.GivesWay => "",
         ImpactCause.NoRoom or ImpactCause.Outgrown => ". Ask for less, or make room first",
         ImpactCause.ReplicaNotReady => ". Wait until it is in sync",
         ImpactCause.FailedThere => ". Fix that first and run 'mkctl cleanup'",

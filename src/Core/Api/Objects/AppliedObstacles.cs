@@ -12,7 +12,7 @@ internal static class AppliedObstacles
 {
     public static IEnumerable<string> Find(IEnumerable<V1.Object> applied, ClusterSnapshot after, Plan? plan)
     {
-        var resources = applied.SelectMany(AppliedGoal.ResourcesOf)
+        var resources = applied.SelectMany(Goal.ResourcesOf)
             .SelectMany(name => after.Find(Kind.Group, name)?.Group.Members ?? [name]).Distinct().ToList();
         if (resources.Count == 0 || plan is not { Notices.Count: > 0 } || AwaitsClones(plan))
         {

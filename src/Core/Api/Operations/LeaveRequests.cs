@@ -25,7 +25,7 @@ internal sealed class LeaveRequests(
 {
     /// <summary>Has some nodes leave, or join, in one transaction.</summary>
     /// <exception cref="RpcException">UNAVAILABLE: there is no quorum, and it cannot wait for one.</exception>
-    public async Task<Assessment?> SetAsync(
+    public async Task<ApplyResponse?> SetAsync(
         IReadOnlyList<Object> nodes, bool leave, bool force, ServerCallContext context)
     {
         var isOwn = nodes is [var only] && only.Name() == self.Node;
@@ -58,7 +58,7 @@ internal sealed class LeaveRequests(
                 AuditInterceptor.MarkWritten(context);
             }
 
-            return written?.Assessment;
+            return written;
         }
         catch (RpcException e) when (mayWait && e.StatusCode == StatusCode.Unavailable)
         {

@@ -8,6 +8,7 @@ using Microkernel.Api.Objects;
 using Microkernel.Api.Planning;
 using Microkernel.Api.Security;
 using Microkernel.Api.StatusReporting;
+using Microkernel.Api.Waiting;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
@@ -32,7 +33,7 @@ internal sealed class OperationServiceImpl(
     ClusterTracker tracker, StateWriter writer, ObjectWriter objects, PlanQuery plans, PeerTable peers,
     FencingRecorder fencings, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
     PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
-    PowerRequests power, KernelContext kernel, GoalQueries goals, DeviceOutages outages,
+    PowerRequests power, KernelContext kernel, GoalWaiter goals, GoalForecast forecast, DeviceOutages outages,
     TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
@@ -60,11 +61,11 @@ internal sealed class OperationServiceImpl(
     public override async Task<SetStandbyResponse> SetStandby(SetStandbyRequest request, ServerCallContext context)
     {
         var node = NodeOf(tracker.Current, request.Node).Clone();
-        var target = request.Standby ? NodeTarget.Standby : NodeTarget.Unstandby;
+        var goal = Goal.Of(request.Standby ? NodeTarget.Standby : NodeTarget.Active, request.Node);
         Holds.TakeOver(node, "standby");
         if (node.Node.Standby == request.Standby && !node.Metadata.ManifestHolds.Contains("standby"))
         {
-            return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(target, request.Node) } };
+            return new SetStandbyResponse { Obstacles = { await goals.ObstaclesAsync(goal) } };
         }
 
         node.Node.Standby = request.Standby;
@@ -74,24 +75,30 @@ internal sealed class OperationServiceImpl(
         AuditInterceptor.MarkWritten(context);
         events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
             request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
-        var obstacles = await goals.ObstaclesAsync(target, request.Node);
-        return new SetStandbyResponse { Obstacles = { obstacles }, Assessment = written.Assessment };
+        var obstacles = await goals.ObstaclesAsync(goal);
+        return new() { Obstacles = { obstacles }, Assessment = written.Assessment, Revision = written.Revision };
     }
 
     public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
     {
-        var snapshot = tracker.Current;
-        // To stop everything is the purpose of a shutdown, and no risk of it.
-        var isShutdown = request is { AllNodes: true, Leave: true };
-        var isOwnHost = request.Node == self.Node && Caller.Of(context).Origin == "local";
-        var force = isShutdown || (request.HasForce ? request.Force : isOwnHost);
-        var assessment = await leaves.SetAsync(
-            request.AllNodes ? [.. snapshot.OfKind(Object.SpecOneofCase.Node)] : [NodeOf(snapshot, request.Node)],
-            request.Leave, force, context);
-        var obstacles = await goals.ObstaclesAsync(
-            request.Leave ? NodeTarget.Down : NodeTarget.Up, request.AllNodes ? null : request.Node);
-        return new SetLeaveResponse { Obstacles = { obstacles }, Assessment = isShutdown ? null : assessment };
+        var written = await leaves.SetAsync(NodesOf(request), request.Leave, IsForced(request, context), context);
+        return new SetLeaveResponse
+        {
+            Obstacles = { await goals.ObstaclesAsync(Goal.Of(request)) },
+            Assessment = IsShutdown(request) ? null : written?.Assessment,
+            Revision = written?.Revision ?? 0,
+        };
     }
+
+    private List<Object> NodesOf(SetLeaveRequest request) => request.AllNodes
+        ? [.. tracker.Current.OfKind(Object.SpecOneofCase.Node)]
+        : [NodeOf(tracker.Current, request.Node)];
+
+    /// <summary>To stop everything is the purpose of a shutdown, and no risk of it.</summary>
+    private static bool IsShutdown(SetLeaveRequest request) => request is { AllNodes: true, Leave: true };
+
+    private bool IsForced(SetLeaveRequest request, ServerCallContext context) => IsShutdown(request)
+        || (request.HasForce ? request.Force : request.Node == self.Node && Caller.Of(context).Origin == "local");
 
     public override Task<WaitResponse> Wait(WaitRequest request, ServerCallContext context) =>
         goals.WaitAsync(request, context.CancellationToken);
@@ -292,7 +299,21 @@ internal sealed class OperationServiceImpl(
 
     public override async Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context)
     {
-        var plan = await goals.PlanAsync(request);
+        RequestLimits.Check(
+            request, request.Objects.Count + request.Deleted.Count + request.Moves.Count + request.LostNodes.Count
+            + request.StandbyNodes.Count + request.ActiveNodes.Count);
+        if (request.CheckedLeave is { } leave)
+        {
+            request.Objects.Add(NodesOf(leave).Select(node => new Object(node) { Node = { Leave = leave.Leave } }));
+            request.Force = IsForced(leave, context);
+        }
+
+        var plan = await forecast.PlanAsync(request, context.CancellationToken);
+        if (request.Goal is not null && plan.Obstacles.Count == 0)
+        {
+            return plan;
+        }
+
         try
         {
             plan.Assessment = (await DryRunAsync(tracker.Current, request, context.CancellationToken))?.Assessment;
@@ -301,6 +322,7 @@ internal sealed class OperationServiceImpl(
         {
             plan.Notices.Add(new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
             plan.Obstacles.Add(e.Status.Detail);
+            plan.Assessment = (e as RefusalException)?.Assessment;
         }
         return plan;
     }
@@ -318,7 +340,8 @@ internal sealed class OperationServiceImpl(
                 CheckCanFence(snapshot, fence);
                 var write = Tables.FenceRequests.Put(fence.Node, new FenceRequestRecord { Reason = fence.Reason });
                 return await admission.AdmitAsync(snapshot, [write], IsForced(fence), ct);
-            case { LostNodes: [] } when request.Objects.Any(found => found.Node is not null)
+            case { LostNodes: [] } when request.Assess || request.Goal is not null
+                || request.Objects.Any(found => found.Node is not null)
                 || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0:
                 return await admission.CheckAsync(snapshot, plans.Suppose(snapshot, request), request.Force, ct);
             default:

@@ -48,7 +48,7 @@ internal sealed class ResourceRequests(
         }
 
         var admitted = await admission.AdmitAsync(snapshot, [Tables.Moves.Put(name, move)], request.Force, ct);
-        await WriteAllAsync(admitted);
+        var written = await WriteAllAsync(admitted);
         events.Record(EventFactory.About("Resource", name, "MoveRequested", Severity.Info,
             request.Node.Length > 0 ? $"{name} is to move to {request.Node}" : $"{name} is to leave {from}"));
         return new MoveResponse
@@ -56,6 +56,7 @@ internal sealed class ResourceRequests(
             Node = request.Node.Length > 0 || outlook is null ? request.Node : DestinationOf(outlook, name),
             Obstacles = { obstacle is null ? Array.Empty<string>() : [obstacle] },
             Assessment = admitted.Assessment,
+            Revision = written,
         };
     }
 
@@ -82,7 +83,7 @@ internal sealed class ResourceRequests(
                 EventFactory.About("Resource", name, "RestartRequested", Severity.Info, $"{name} is to be restarted"));
         }
 
-        return new RestartResponse { Revision = written.Revision, Assessment = admitted.Assessment };
+        return new RestartResponse { Revision = written, Assessment = admitted.Assessment };
     }
 
     /// <summary>Checks a restart, and returns its writes.</summary>
@@ -231,13 +232,17 @@ internal sealed class ResourceRequests(
         new(await status.BuildAsync(), plans.Read(supposed));
 
     /// <summary>Writes in as many transactions as it takes, and to the end also when the caller is gone.</summary>
-    private async Task<ClusterSnapshot> WriteAllAsync(Admitted admitted)
+    /// <returns>The revision of the first.</returns>
+    private async Task<long> WriteAllAsync(Admitted admitted)
     {
+        long? first = null;
         foreach (var batch in admitted.Writes.Chunk(Transaction.BatchMax))
         {
-            await writer.CommitAndWaitAsync(new Transaction(batch), CancellationToken.None);
+            var revision = await writer.CommitAsync(new Transaction(batch), CancellationToken.None);
+            await tracker.WaitForAsync(revision ?? 0, CancellationToken.None);
+            first ??= revision;
         }
 
-        return tracker.Current;
+        return first ?? 0;
     }
 }

@@ -29,13 +29,7 @@ internal sealed class ObjectServiceImpl(
         }
 
         ResourceScope.Of(Caller.Of(context), tracker.Current)?.Confine(request);
-        var bytes = request.CalculateSize();
-        if (bytes > Limits.ApplyBytes)
-        {
-            throw CallErrors.Invalid(
-                $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time");
-        }
-
+        RequestLimits.Check(request);
         if (corrections.Takes(request))
         {
             var kept = await corrections.KeepAsync(request, trail.Begin(context, "", ""), context.CancellationToken);

@@ -13,6 +13,7 @@ using Microkernel.Api.Planning;
 using Microkernel.Api.Probes;
 using Microkernel.Api.Security;
 using Microkernel.Api.StatusReporting;
+using Microkernel.Api.Waiting;
 using Microkernel.Api.WebConsole;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Fencing;
@@ -60,7 +61,8 @@ internal static class ApiServices
             .AddSingleton<DeviceOutages>()
             .AddSingleton<NodeAgentCatalogue>();
         services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
-        services.AddSingleton<PlanQuery>().AddSingleton<GoalQueries>();
+        services.AddSingleton<PlanQuery>().AddSingleton<Observations>().AddSingleton<GoalWaiter>()
+            .AddSingleton<GoalForecast>();
         services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>()
             .AddSingleton<VerdictEndpoint>().AddSingleton<IncidentServiceImpl>();
         services.AddSingleton<INodeClients, NodeClients>().AddSingleton<SecurityMetrics>()

@@ -59,6 +59,11 @@ internal static class ResourceOutcome
             next.MayHaveLeftFor = "";
         }
 
+        if (before.State == RecordedState.Started && kind is Order.Stop or Order.Demote or Order.MigrateTo)
+        {
+            next.InterruptedRevision = context.Revision;
+        }
+
         StartHistory.NoteRun(before, next, context);
         next.LookedRevision = context.Revision;
         next.Since = state == before.State ? before.Since : context.Now.ToTimestamp();

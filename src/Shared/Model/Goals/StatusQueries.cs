@@ -11,8 +11,16 @@ public static class StatusQueries
     private const string VolumeAgent = "drbd:volume";
 
     /// <summary>Returns what the status says of a resource, or of each member of a group.</summary>
-    public static IEnumerable<ResourceStatus> Of(this GetStatusResponse status, IEnumerable<string> names) =>
-        status.Resources.Where(resource => names.Contains(resource.Name) || names.Contains(resource.Group));
+    public static IEnumerable<ResourceStatus> Of(this GetStatusResponse status, IEnumerable<string> names)
+    {
+        var wanted = names.ToHashSet();
+        return status.Resources.Where(resource => wanted.Contains(resource.Name) || wanted.Contains(resource.Group));
+    }
+
+    /// <summary>Returns where a resource runs, or a clone is promoted.</summary>
+    public static IEnumerable<string> PlacesOf(this ResourceStatus resource) => resource.Instances
+        .Where(instance => instance.State == RunState.Started && (instance.Promoted || !resource.Cloned))
+        .Select(instance => instance.Node);
 
     /// <summary>Tells whether only some of the nodes vote.</summary>
     public static bool HasChosenVoters(this GetStatusResponse status) =>

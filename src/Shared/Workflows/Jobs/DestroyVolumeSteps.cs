@@ -10,8 +10,7 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
 {
     private string Volume => job.Spec.DestroyVolume.Volume;
 
-    private Goal Stopped =>
-        new EndGoal($"Stopping {Volume}", (one, _) => job.Checkpoint.Resources.Contains(one.Name)) { Undo = "" };
+    private WaitRequest Stopped => Goal.Of(ResourceTarget.Stopped, job.Checkpoint.Resources);
 
     protected override async Task<JobStep> TakeAsync()
     {
@@ -24,7 +23,8 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
             JobPhase.Declaring when isOriginal => await DeleteAsync(VolumeDestruction.Of(storage, Volume)),
             _ when declared is not null => Spare(),
             JobPhase.Declaring => new JobStep.Enter(JobPhase.Settling),
-            JobPhase.Settling => Pursue(Stopped, await calls.OutlookAsync()) ?? new JobStep.Enter(JobPhase.Writing),
+            JobPhase.Settling =>
+                StepAfter($"Stopping {Volume}", await calls.WaitAsync(Stopped)) ?? new JobStep.Enter(JobPhase.Writing),
             JobPhase.Writing => await DestroyAsync(storage.PoolNamed(job.Checkpoint.Pool)),
             _ => Unknown,
         };

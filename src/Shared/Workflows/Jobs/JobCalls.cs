@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Model;
+using Microkernel.Model.Goals;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
 
@@ -19,6 +20,20 @@ public abstract class JobCalls
 
     internal Task<GetPlanResponse> PlanAsync(GetPlanRequest supposed) =>
         ReadAsync((core, options) => Operations(core).GetPlanAsync(supposed, options));
+
+    /// <summary>Waits briefly, so that the job sees a cancellation and a new failure in time.</summary>
+    internal async Task<WaitResponse> WaitAsync(WaitRequest goal)
+    {
+        try
+        {
+            goal.Timeout = new() { Seconds = 1 };
+            return await ReadAsync((core, options) => Operations(core).WaitAsync(goal, options));
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented || TargetState.IsUnknownGoal(e.Message))
+        {
+            return TargetState.WithoutPlan(goal, await StatusAsync());
+        }
+    }
 
     internal async Task<Outlook> OutlookAsync(GetPlanRequest? supposed = null)
     {

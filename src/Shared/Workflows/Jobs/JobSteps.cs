@@ -27,20 +27,13 @@ internal abstract class JobSteps
     protected abstract Task<JobStep> TakeAsync();
 
     /// <summary>Returns null when a goal is reached.</summary>
-    protected static JobStep? Pursue(Goal goal, Outlook outlook)
+    protected static JobStep? StepAfter(string doing, WaitResponse wait) => wait switch
     {
-        if ((goal.Missing(outlook.Status) ?? goal.Risk(outlook.Status)) is not { } missing)
-        {
-            return null;
-        }
-
-        return goal.IsDecided(outlook) && goal.Obstacles(outlook).ToList() is [_, ..] obstacles
-            ? new JobStep.Fail($"{goal.Doing} cannot be completed.") { Details = obstacles, MustLast = true }
-            : new JobStep.Wait(missing)
-            {
-                IsUnlimited = (goal.Postponed(outlook.Status) ?? Migrations.UnderWay(outlook.Status)) is not null,
-            };
-    }
+        { Reached: true } => null,
+        { Stuck: true } =>
+            new JobStep.Fail($"{doing} cannot be completed.") { Details = wait.Obstacles, MustLast = true },
+        _ => new JobStep.Wait(wait.Missing) { IsUnlimited = wait.Unlimited },
+    };
 
     /// <summary>A job is refused while the cluster is unwell, but waits if its leader has been lost since.</summary>
     protected static bool HasLostItsLeader(Job job, GetStatusResponse status) =>

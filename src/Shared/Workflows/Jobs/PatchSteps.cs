@@ -23,8 +23,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
     /// <summary>One of two hosts that has left has no vote, and could not take over if the other is lost.</summary>
     private bool KeepsVote => job.Checkpoint.KeepsVote && job.Phase != JobPhase.Rebooting;
 
-    private Goal Emptied =>
-        (KeepsVote ? NodeTarget.Standby : NodeTarget.Down).GoalOf($"Emptying {Node}", name => name == Node, undo: "");
+    private WaitRequest Emptied => Goal.Of(KeepsVote ? NodeTarget.Standby : NodeTarget.Offline, Node);
 
     private string InStandby => $"{Node} is in standby; to have it back: mkctl unstandby {Node}. ";
 
@@ -166,7 +165,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         if (!node.Node.Leave)
         {
             node.Node.Leave = true;
-            var outlook = await calls.OutlookAsync(new GetPlanRequest { Objects = { node } });
+            var outlook = await calls.OutlookAsync(new GetPlanRequest { Objects = { node }, Goal = Emptied });
 
             // A standby has stopped this host's copies, so the other hosts are needed until it returns.
             if ((node.Node.Standby ? outlook.Status.Unrest() : Unsettled(outlook.Status)) is { } reason)
@@ -174,9 +173,13 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
                 return new JobStep.Wait(reason);
             }
 
-            if (Pursue(Emptied, outlook) is JobStep.Fail stuck)
+            if (outlook.Plan.Obstacles.Count > 0)
             {
-                return stuck with { Message = $"Emptying {Node} is not possible now.", Kind = JobFailureKind.Refused };
+                return new JobStep.Fail($"Emptying {Node} is not possible now.", JobFailureKind.Refused)
+                {
+                    Details = outlook.Plan.Obstacles,
+                    MustLast = true,
+                };
             }
 
             var isPair = outlook.Status is { Voters: 2, Nodes.Count: 2 };
@@ -210,18 +213,17 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
     /// <summary>A leave restarts a guest whose migration fails, but a standby lets it run.</summary>
     private async Task<JobStep> MigrateAsync()
     {
-        var outlook = await calls.OutlookAsync(new GetPlanRequest { StandbyNodes = { Node } });
-        if (NewFailure(job, outlook.Status.Resources) is { } failure)
+        var status = await calls.StatusAsync();
+        if (NewFailure(job, status.Resources) is { } failure)
         {
             await EndOwnStandbyAsync();
             Describe($"{Node} has not left the cluster. ", isPatched: false);
             return new JobStep.Fail($"While {Node} was emptied, {failure}.");
         }
 
-        var unfinished = Pursue(NodeTarget.Standby.GoalOf(Emptied.Doing, name => name == Node, undo: ""), outlook);
-        if (unfinished is JobStep.Wait && outlook.Status.Nodes.Any(node => node.Name == Node && !node.Standby))
+        if (status.Nodes.Any(node => node.Name == Node && !node.Standby))
         {
-            if (Unsettled(outlook.Status) is { } reason)
+            if (Unsettled(status) is { } reason)
             {
                 return new JobStep.Wait(reason);
             }
@@ -229,8 +231,11 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
             await calls.SetStandbyAsync(Node, standby: true);
         }
 
-        return unfinished ?? new JobStep.Enter(JobPhase.Leaving);
+        return await WaitForAsync(Goal.Of(NodeTarget.Standby, Node)) ?? new JobStep.Enter(JobPhase.Leaving);
     }
+
+    private async Task<JobStep?> WaitForAsync(WaitRequest goal) =>
+        StepAfter($"Emptying {Node}", await calls.WaitAsync(goal));
 
     private Task EndOwnStandbyAsync() =>
         job.Checkpoint.Standby ? calls.SetStandbyAsync(Node, standby: false) : Task.CompletedTask;
@@ -264,9 +269,9 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
 
     private async Task<JobStep> DrainAsync()
     {
-        var outlook = await calls.OutlookAsync();
-        var failure = NewFailure(job, outlook.Status.Resources)
-            ?? (LostPeer(outlook.Status) is { } lost ? $"{lost} was lost" : null);
+        var unfinished = await WaitForAsync(Emptied);
+        var status = await calls.StatusAsync();
+        var failure = NewFailure(job, status.Resources) ?? (LostPeer(status) is { } lost ? $"{lost} was lost" : null);
         if (failure is not null || !await IsOutAsync())
         {
             // Nothing was changed on it, and the service may need it.
@@ -275,12 +280,12 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
             return new JobStep.Fail($"While {Node} was emptied, {failure ?? "it was asked to join again"}.");
         }
 
-        if (Pursue(Emptied, outlook) is { } unfinished)
+        if (unfinished is not null)
         {
             return unfinished;
         }
 
-        if (job.Checkpoint.Moves.FirstOrDefault(move => outlook.Status.BackOn(move) is null) is { } late)
+        if (job.Checkpoint.Moves.FirstOrDefault(move => status.BackOn(move) is null) is { } late)
         {
             return new JobStep.Wait($"{late.Resource} does not run");
         }
@@ -364,7 +369,7 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
             await EndOwnStandbyAsync();
         }
 
-        if (Pursue(Emptied, await calls.OutlookAsync()) is { } unfinished)
+        if (await WaitForAsync(Emptied) is { } unfinished)
         {
             return unfinished;
         }

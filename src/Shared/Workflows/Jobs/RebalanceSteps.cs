@@ -11,11 +11,14 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
 
     private MoveRequest Move => Rebalance.Moves[(int)job.Done];
 
+    private WaitRequest Arrived =>
+        new(Goal.Of(ResourceTarget.MovedTo, [Move.Resource], Move.Node)) { TouchesAll = true };
+
     protected override async Task<JobStep> TakeAsync() => job.Phase switch
     {
         JobPhase.Checking => await ChooseAsync(await calls.OutlookAsync()),
         JobPhase.Moving => await MoveAsync(await calls.StatusAsync()),
-        JobPhase.Settling => Settle(await calls.OutlookAsync()),
+        JobPhase.Settling => Settle(await calls.WaitAsync(Arrived), await calls.StatusAsync()),
         _ => Unknown,
     };
 
@@ -69,23 +72,23 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
     /// <summary>The caller may have chosen the move, or the cluster may have changed since it was chosen.</summary>
     private async Task<string?> HarmAsync()
     {
-        var anyway = await calls.PlanAsync(new());
-        var after = await calls.OutlookAsync(new GetPlanRequest { Moves = { Move } });
-        var interrupted = Rebalancer.InterruptedBy(after.Plan).Except(Rebalancer.InterruptedBy(anyway)).ToList();
-        if (interrupted.Select(after.WhyNowhere).OfType<string>().FirstOrDefault() is { } stranded)
+        var plan = await calls.PlanAsync(new GetPlanRequest { Moves = { Move } });
+        if (plan.Assessment?.Impacts is [var impact, ..])
         {
-            return $"afterwards {stranded}";
+            return $"{impact.Resource} would stay down: {impact.Reason}";
         }
 
-        return Rebalance.Live && interrupted.Count > 0
+        List<string> interrupted = Rebalance.Live
+            ? [.. Rebalancer.InterruptedBy(plan).Except(Rebalancer.InterruptedBy(await calls.PlanAsync(new())))]
+            : [];
+        return interrupted.Count > 0
             ? $"that would interrupt {string.Join(", ", interrupted)}, and only live migrations were asked for"
             : null;
     }
 
-    private JobStep Settle(Outlook outlook)
+    private JobStep Settle(WaitResponse wait, GetStatusResponse status)
     {
-        var status = outlook.Status;
-        if ((AwaitDestination(status) ?? Pursue(new MoveGoal(Move, status) { Undo = "" }, outlook)) is { } unfinished)
+        if ((AwaitDestination(status) ?? StepAfter($"Moving {Move.Resource}", wait)) is { } unfinished)
         {
             if (unfinished is not JobStep.Fail fail || !WasDisturbed(status)
                 || NewFailure(job, status.Resources) is not null)
@@ -95,11 +98,6 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
 
             // A destination that has just returned is not ready at once, or the failover has undone the move.
             return IsPending(status) ? new JobStep.Wait(fail.Details[0]) { Finally = fail } : Next(status);
-        }
-
-        if (outlook.Plan.Actions is [var action, ..])
-        {
-            return new JobStep.Wait($"{action.Operation} {action.Resource} on {action.Node}");
         }
 
         if (NewFailure(job, status.Resources.Where(one => one.State != RunState.Started)) is { } failure)

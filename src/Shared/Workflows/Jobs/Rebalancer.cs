@@ -20,7 +20,7 @@ public sealed class Rebalancer(GetStatusResponse status, Func<GetPlanRequest, Ta
     /// <summary>Returns the load of each node that is in service, after a plan.</summary>
     public Dictionary<string, int> LoadAfter(GetPlanResponse planned)
     {
-        var places = status.Resources.SelectMany(MoveGoal.PlacesOf).ToList();
+        var places = status.Resources.SelectMany(StatusQueries.PlacesOf).ToList();
         return status.Nodes
             .Where(node => node is { State: NodeState.Online, Witness: false, Standby: false, Maintenance: false })
             .ToDictionary(
@@ -40,7 +40,7 @@ public sealed class Rebalancer(GetStatusResponse status, Func<GetPlanRequest, Ta
         foreach (var resource in status.Resources.OrderBy(one => !live.Contains(one.Name)).DistinctBy(UnitOf))
         {
             var load = LoadAfter(planned);
-            if (!resource.Managed || MoveGoal.PlacesOf(resource).ToList() is not [var from]
+            if (!resource.Managed || resource.PlacesOf().ToList() is not [var from]
                 || planned.Actions.Any(action => action.Resource == resource.Name))
             {
                 continue;
@@ -52,7 +52,8 @@ public sealed class Rebalancer(GetStatusResponse status, Func<GetPlanRequest, Ta
                 var move = new MoveRequest { Resource = UnitOf(resource), Node = to };
                 var next = await plan(new GetPlanRequest { Moves = { moves.Select(one => one.Request), move } });
                 var interrupted = InterruptedBy(next).Except(InterruptedBy(planned)).ToList();
-                if (IsMoreEven(LoadAfter(next), load) && (mayInterrupt || interrupted.Count == 0))
+                if (next is { Obstacles: [], Assessment: null or { Impacts: [] } } && IsMoreEven(LoadAfter(next), load)
+                    && (mayInterrupt || interrupted.Count == 0))
                 {
                     moves.Add(new BalancingMove(move, from, interrupted));
                     planned = next;

@@ -34,6 +34,18 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
 
     public static string PoolOf(Object volume) => volume.Resource.Parameters.GetValueOrDefault("pool") ?? "";
 
+    /// <summary>The goal that the pools and volumes among some objects are ready, and the rest runs.</summary>
+    public static WaitRequest GoalOf(IEnumerable<Object> objects)
+    {
+        var resources = objects.Where(one => one.Resource is not null).ToList();
+        var byAgent = resources.ToLookup(one => one.Resource.Agent);
+        var goal = new AwaitedStorage { Pools = { byAgent[StorageObjects.PoolAgent].Select(pool => pool.Name()) } };
+        goal.VolumeBytes.Add(
+            byAgent[StorageObjects.VolumeAgent].ToDictionary(one => one.Name(), one => SizeOf(one) << 20));
+        goal.Users.Add(resources.Select(one => one.Name()).Except(goal.Pools).Except(goal.VolumeBytes.Keys));
+        return new WaitRequest { Storage = goal };
+    }
+
     public static List<VolumeCopy> CopiesOf(GetStatusResponse status, string volume) =>
     [
         .. from node in status.Nodes

@@ -81,8 +81,8 @@ internal sealed record Switchover(string Service, string Home, string Standby, b
     {
         var places = plan.Placements.Where(one => one.Node.Length > 0)
             .ToLookup(one => Outlook.ResourceOf(one.Resource));
-        return status.Resources.FirstOrDefault(one => places[one.Name].Count() < one.Instances.Count) is { } stopped
-            ? $"{stopped.Name} would stay stopped"
+        return plan.Assessment?.Impacts is [var impact, ..]
+            ? $"{impact.Resource} would stay stopped"
             : Members(status).All(one => places[one.Name].Any(to => to.Node == Standby && to.Promoted == Promoted))
             ? null
             : $"its constraints keep it from {Standby}";

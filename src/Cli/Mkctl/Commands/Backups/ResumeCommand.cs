@@ -122,7 +122,7 @@ internal sealed class ResumeCommand : ClusterCommand
                 throw CommandFailure.Usage("--without", misspelt, "the name of a node");
             }
 
-            var outlook = status.Quorate ? await Outlooks.TryReadAsync(session, cancellation) : null;
+            var outlook = status.Quorate ? await TryOutlookAsync(session, cancellation) : null;
             var isLate = time.GetElapsedTime(began) > (session.GivenTimeout ?? DefaultTimeout);
             if (outlook is not null && (isLate || IsSettled(session, outlook)))
             {
@@ -138,6 +138,20 @@ internal sealed class ResumeCommand : ClusterCommand
             }
 
             await Task.Delay(Interval, time, cancellation);
+        }
+    }
+
+    private static async Task<Outlook?> TryOutlookAsync(CommandSession session, CancellationToken cancellation)
+    {
+        try
+        {
+            // The plan first: where that has no probes left, the status shows what they found.
+            var plan = await PlanView.AskAsync(session, new(), cancellation);
+            return new Outlook(await session.ReadStatusAsync("Asking for the status", cancellation), plan);
+        }
+        catch (CommandFailure)
+        {
+            return null;
         }
     }
 

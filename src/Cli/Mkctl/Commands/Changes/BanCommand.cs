@@ -53,7 +53,7 @@ internal sealed class BanCommand : ChangeCommand
         if (nodes.Length == 0)
         {
             var found = (await session.ReadStatusAsync($"Asking where {resource} runs", cancellation)).Of([resource]);
-            nodes = [.. found.SelectMany(one => role == Role.Promoted ? MoveGoal.PlacesOf(one) : one.Nodes)];
+            nodes = [.. found.SelectMany(one => role == Role.Promoted ? one.PlacesOf() : one.Nodes)];
         }
 
         return nodes.Length > 0
@@ -69,13 +69,12 @@ internal sealed class BanCommand : ChangeCommand
         CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation)
     {
         var first = changed[0].Location;
-        var tracker = _goal.Pursue(session, new EndGoal(
-            $"Taking {first.Resource} off {string.Join(", ", changed.Select(ban => ban.Location.Node))}",
-            (resource, instance) => changed.Any(ban => Bans.Hits(ban.Location, resource, instance)))
-        {
-            IsOfRole = first.Role == Role.Promoted,
-            Undo = $"mkctl unban {first.Resource}{(changed.Count == 1 ? $" {first.Node}" : string.Empty)}",
-        });
+        var nodes = changed.Select(ban => ban.Location.Node).ToList();
+        var target = first.Role == Role.Promoted ? ResourceTarget.Demoted : ResourceTarget.Stopped;
+        var tracker = _goal.Pursue(
+            session, $"Taking {first.Resource} off {string.Join(", ", nodes)}",
+            Goal.Of(target, [first.Resource], nodes),
+            $"mkctl unban {first.Resource}{(changed.Count == 1 ? $" {first.Node}" : string.Empty)}");
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
         await tracker.CheckAsync(new GetPlanRequest { Objects = { changed } }, cancellation, LaterSteps.After(
             all, changed, enablesAll: false));

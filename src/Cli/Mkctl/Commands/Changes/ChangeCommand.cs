@@ -36,7 +36,7 @@ internal abstract class ChangeCommand : ClusterCommand
     protected virtual string? Verb => null;
 
     /// <summary>Adds the options of every change; last, so that the help shows the command's own first.</summary>
-    protected void AddDryRun()
+    protected virtual void AddDryRun()
     {
         AddForce();
         Add(_dryRun);
@@ -73,15 +73,14 @@ internal abstract class ChangeCommand : ClusterCommand
             async () =>
             {
                 var objects = await ChangeAsync(session, cancellation);
-                tracker = dryRun ? null : await PursueAsync(session, objects, cancellation);
-                await (tracker?.RememberAsync(cancellation) ?? Task.CompletedTask);
+                tracker = await PursueAsync(session, objects, cancellation);
                 return objects;
             },
             cancellation, dryRun, ChecksParameters(session));
         await ManifestApplier.PrintAsync(session, changed, answer, dryRun, cancellation, Verb, warns: tracker is null);
-        if (tracker is not null)
+        if (tracker is not null && !dryRun)
         {
-            await tracker.FinishAsync(cancellation);
+            await tracker.FinishAsync(answer.Revision, cancellation);
         }
 
         return ExitCodes.Ok;

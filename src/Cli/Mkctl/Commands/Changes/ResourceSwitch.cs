@@ -10,10 +10,12 @@ namespace Microkernel.Cli.Commands.Changes;
 /// <param name="Verb">What the output says of what was switched.</param>
 /// <param name="Examples">Lines to learn from.</param>
 /// <param name="Set">Changes the object.</param>
-/// <param name="GoalOf">What is to become of the named resources; null where the switch is all.</param>
+/// <param name="Target">What is to become of the named resources.</param>
+/// <param name="Doing">What the command does, as "Starting".</param>
+/// <param name="Undo">The command that takes it back; null where nothing can stay pending.</param>
 internal sealed record ResourceSwitch(
     string Name, string Description, string Verb, IReadOnlyList<(string Line, string Remark)> Examples,
-    Action<V1.Object> Set, Func<IReadOnlyList<string>, Goal>? GoalOf = null)
+    Action<V1.Object> Set, ResourceTarget Target, string Doing, string? Undo = null)
 {
     /// <summary>Gets <c>mkctl enable</c>.</summary>
     public static ResourceSwitch Enable { get; } = new(
@@ -30,9 +32,7 @@ internal sealed record ResourceSwitch(
                 changed.SetTargetRole(TargetRole.Unspecified);
             }
         },
-        names => new RunGoal(
-            $"Starting {string.Join(", ", names)}", names)
-        { Undo = $"mkctl disable {string.Join(' ', names)}" });
+        ResourceTarget.Started, "Starting", "mkctl disable");
 
     /// <summary>Gets <c>mkctl disable</c>.</summary>
     public static ResourceSwitch Disable { get; } = new(
@@ -46,20 +46,13 @@ internal sealed record ResourceSwitch(
             changed.SetTargetRole(TargetRole.Stopped);
             Holds.TakeOver(changed, "targetRole");
         },
-        names => new EndGoal($"Stopping {string.Join(", ", names)}", (resource, _) => names.Contains(resource.Name)
-            || names.Contains(resource.Group))
-        {
-            Undo = $"mkctl enable {string.Join(' ', names)}",
-            // No node is fenced for the failed stop of a resource that is not wanted.
-            HelpsAnyway = status => status.Of(names).Any(resource => resource.State == RunState.Failed
-                && resource.Failures.Any(failure => failure.Operation == "stop")),
-        });
+        ResourceTarget.Stopped, "Stopping", "mkctl enable");
 
     /// <summary>Gets <c>mkctl manage</c>.</summary>
     public static ResourceSwitch Manage { get; } = new(
         "manage", "Let the cluster start, stop and move a resource or group again.", "managed",
         [("mkctl manage web", "Undoes 'mkctl unmanage web'.")],
-        changed => changed.SetManaged(null));
+        changed => changed.SetManaged(null), ResourceTarget.Managed, "Managing");
 
     /// <summary>Gets <c>mkctl unmanage</c>.</summary>
     public static ResourceSwitch Unmanage { get; } = new(
@@ -70,5 +63,6 @@ internal sealed record ResourceSwitch(
         {
             changed.SetManaged(false);
             Holds.TakeOver(changed, "managed");
-        });
+        },
+        ResourceTarget.Unmanaged, "Unmanaging");
 }

@@ -24,7 +24,7 @@ internal sealed class ResourceSwitchCommand : ChangeCommand
     {
         _switch = what;
         Add(_names);
-        _goal.AddTo(this, mayRefuse: what.GoalOf is not null);
+        _goal.AddTo(this, mayRefuse: what.Undo is not null);
         AddDryRun();
     }
 
@@ -50,13 +50,13 @@ internal sealed class ResourceSwitchCommand : ChangeCommand
         CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation)
     {
         List<string> names = [.. changed.Select(item => item.Name())];
-        if (_switch.GoalOf is not { } goalOf)
+        var (doing, goal) = ($"{_switch.Doing} {string.Join(", ", names)}", Goal.Of(_switch.Target, names));
+        if (_switch.Undo is null)
         {
-            return _goal.Pursue(
-                session, new ManagedGoal(names, managed: _switch == ResourceSwitch.Manage) { Undo = string.Empty });
+            return _goal.Pursue(session, doing, goal);
         }
 
-        var tracker = _goal.Pursue(session, goalOf(names));
+        var tracker = _goal.Pursue(session, doing, goal, $"{_switch.Undo} {string.Join(' ', names)}");
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
         await tracker.CheckAsync(
             new GetPlanRequest { Objects = { changed } }, cancellation,

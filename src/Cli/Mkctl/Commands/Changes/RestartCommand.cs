@@ -55,7 +55,7 @@ internal sealed class RestartCommand : ClusterCommand
 
         var status = await session.ReadStatusAsync("Asking for the status", cancellation);
         var doing = $"Restarting {string.Join(", ", names)}";
-        Goal goal;
+        var revision = 0L;
         try
         {
             var answer = await session.CallAsync(
@@ -63,20 +63,18 @@ internal sealed class RestartCommand : ClusterCommand
                 (invoker, options) => new OperationService.OperationServiceClient(invoker)
                     .RestartAsync(request, options),
                 cancellation);
-            goal = new RestartGoal(doing, names, status, answer.Revision)
-            {
-                Undo = string.Join("; ", names.Select(name => $"mkctl cancel {name}")),
-            };
+            revision = answer.Revision;
         }
         catch (CommandFailure e) when (e.IsUnknownCall)
         {
             await DisableAndEnableAsync(session, before, status, cancellation);
-            goal = new RunGoal(doing, names) { Undo = string.Empty };
         }
 
-        var tracker = new GoalTracker(session, goal) { Waits = true };
-        tracker.Remember(status);
-        var done = (await tracker.FinishAsync(cancellation))!;
+        var running = status.Of(names).Where(one => one.Nodes.Count > 0).Select(one => one.Name);
+        var goal = Goal.Of(revision > 0 ? ResourceTarget.Restarted : ResourceTarget.Started, running);
+        var undo = string.Join("; ", names.Select(name => $"mkctl cancel {name}"));
+        await new GoalTracker(session, doing, goal, undo) { Waits = true }.FinishAsync(revision, cancellation);
+        var done = await session.ReadStatusAsync("Asking for the status", cancellation);
         var places = string.Join(", ", done.Of(names).SelectMany(resource => resource.Nodes).Distinct());
         session.Print(
             done, names, () => session.Out.WriteLine($"{string.Join(", ", names)} restarted on {places}."));
@@ -101,8 +99,9 @@ internal sealed class RestartCommand : ClusterCommand
         try
         {
             await SetAsync(_ => TargetRole.Stopped, cancellation);
-            await new GoalTracker(session, ResourceSwitch.Disable.GoalOf!(names)) { Waits = true }
-                .FinishAsync(cancellation);
+            var stopped = Goal.Of(ResourceTarget.Stopped, names);
+            await new GoalTracker(session, $"Stopping {string.Join(", ", names)}", stopped) { Waits = true }
+                .FinishAsync(revision: 0, cancellation);
         }
         finally
         {

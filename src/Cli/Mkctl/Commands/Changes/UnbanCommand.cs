@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
+using Microkernel.Cli.Output;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -72,7 +73,7 @@ internal sealed class UnbanCommand : ClusterCommand
         var may = bans.TrueForAll(o => o.Location.Role == Role.Promoted) ? "may be promoted" : "may run";
         session.Print(answer, bans.Select(o => o.Title()), () => session.Out.WriteLine(
             $"{resource} {may} on {string.Join(", ", nodes)} again{(request.DryRun ? " (dry run)" : string.Empty)}."));
-        Outlooks.Warn(session, forbidding.Except(bans).Where(o => nodes.Contains(o.Location.Node)).Select(o =>
+        WarningLines.Warn(session, forbidding.Except(bans).Where(o => nodes.Contains(o.Location.Node)).Select(o =>
             $"{o.Title()} still keeps {(o.Location.Role == Role.Promoted ? "its promoted role" : "it")} off {o.Location.Node}"));
         return ExitCodes.Ok;
     }

@@ -21,7 +21,6 @@ internal sealed class CreateResourceCommand : CreateCommand
     private readonly SecretOption _secrets = new();
     private readonly OperationOptions _operations = new();
     private readonly CloneOptions _cloning = new();
-    private readonly WaitOption _wait = new();
 
     private readonly Option<string?> _group = new("--group")
     {
@@ -53,7 +52,6 @@ internal sealed class CreateResourceCommand : CreateCommand
         _cloning.AddTo(this);
         _operations.AddTo(this);
         Add(_disabled);
-        _wait.AddTo(this);
         AddAgentCheck();
         AddDryRun();
     }
@@ -109,12 +107,10 @@ internal sealed class CreateResourceCommand : CreateCommand
     {
         // It is never refused: the constraints that let it run can only be declared after it.
         var name = session.Value(_name);
+        var goal = Goal.Of(ResourceTarget.Started, [name]);
         return Task.FromResult(session.Value(_disabled)
             ? null
-            : new GoalTracker(session, new RunGoal(
-                $"Starting {name}", [name])
-            { Undo = $"mkctl disable {name}" })
-            { Waits = _wait.IsGiven(session) });
+            : new GoalTracker(session, $"Starting {name}", goal, $"mkctl disable {name}") { Waits = Waits(session) });
     }
 
     private static V1.Object Join(IReadOnlyList<V1.Object> all, string group, string member)

@@ -37,23 +37,19 @@ internal sealed class ClusterSwitchCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var (doing, each) = _stops
-            ? ("Stopping the cluster", NodeSwitch.Down)
-            : ("Starting the cluster", NodeSwitch.Up);
-        var tracker = _goal.Pursue(
-            session, each.GoalOf(doing, _ => true, $"mkctl cluster {(_stops ? "start" : "stop")}"));
+        var doing = _stops ? "Stopping the cluster" : "Starting the cluster";
+        var request = new SetLeaveRequest { AllNodes = true, Leave = _stops, Force = session.IsForced };
+        var tracker = _goal.Pursue(session, doing, Goal.Of(request), $"mkctl cluster {(_stops ? "start" : "stop")}");
         if (_stops)
         {
-            tracker.WarnsOfOthers = false;
-            await tracker.CheckAsync(await NodeSwitch.SupposeLeaveAsync(session, null, cancellation), cancellation);
+            await tracker.CheckAsync(new GetPlanRequest { CheckedLeave = request }, cancellation);
         }
 
         var answer = await session.CallAsync(
             doing,
-            (invoker, options) => new OperationService.OperationServiceClient(invoker).SetLeaveAsync(
-                new SetLeaveRequest { AllNodes = true, Leave = _stops, Force = session.IsForced }, options),
+            (invoker, options) => new OperationService.OperationServiceClient(invoker).SetLeaveAsync(request, options),
             cancellation);
-        var done = await tracker.FinishAsync(cancellation) is null
+        var done = await tracker.FinishAsync(answer.Revision, cancellation, answer.Obstacles) is null
             ? $"The cluster {Name}s: follow it with 'mkctl status'."
             : _stops ? "All resources have stopped; all hosts may be switched off."
             : "All nodes are online.";

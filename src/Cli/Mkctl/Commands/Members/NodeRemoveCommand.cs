@@ -129,9 +129,9 @@ internal sealed class NodeRemoveCommand : ClusterCommand
         if (node is { State: NodeState.Online, Witness: false })
         {
             await NodeSwitch.Standby.SetAsync(session, node.Name, cancellation);
-            var goal = NodeSwitch.Standby.GoalOf(
-                $"Emptying {node.Name}", name => name == node.Name, $"mkctl unstandby {node.Name}");
-            await new GoalTracker(session, goal) { Waits = true }.FinishAsync(cancellation);
+            var goal = Goal.Of(NodeTarget.Standby, node.Name);
+            await new GoalTracker(session, $"Emptying {node.Name}", goal) { Waits = true }
+                .FinishAsync(revision: 0, cancellation);
         }
 
         if (references.Count > 0)

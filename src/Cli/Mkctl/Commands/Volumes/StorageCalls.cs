@@ -35,24 +35,22 @@ internal static class StorageCalls
 
     /// <summary>Deletes objects, and waits until the resources among them have stopped.</summary>
     public static async Task<DeleteResponse> DeleteAsync(
-        CommandSession session, IReadOnlyList<V1.Object> objects, CancellationToken cancellation)
+        CommandSession session, IEnumerable<ObjectReference> objects, CancellationToken cancellation)
     {
-        var request = new DeleteRequest { Objects = { objects.Select(o => o.Reference()) } };
+        var request = new DeleteRequest { Objects = { objects } };
         var answer = await session.CallAsync(
             "Deleting",
             (invoker, options) => new ObjectService.ObjectServiceClient(invoker).DeleteAsync(request, options),
             cancellation);
-        var names = objects.Where(o => o.Resource is not null).Select(o => o.Name()).ToList();
-        var goal = new EndGoal($"Stopping {string.Join(", ", names)}", (resource, _) => names.Contains(resource.Name))
-        {
-            Undo = "",
-        };
-        await new GoalTracker(session, goal) { Waits = true }.FinishAsync(cancellation);
+        var names = request.Objects.Where(one => one.Kind == "Resource").Select(one => one.Name).ToList();
+        var goal = Goal.Of(ResourceTarget.Stopped, names);
+        await new GoalTracker(session, $"Stopping {string.Join(", ", names)}", goal) { Waits = true }
+            .FinishAsync(answer.Revision, cancellation);
         return answer;
     }
 
     /// <summary>Returns where a resource runs, and refuses the command if it does not.</summary>
     public static string NodeOf(Storage storage, string name) =>
-        storage.Status.Of([name]).SelectMany(MoveGoal.PlacesOf).FirstOrDefault()
+        storage.Status.Of([name]).SelectMany(StatusQueries.PlacesOf).FirstOrDefault()
         ?? throw new CommandFailure(ExitCodes.Refused, $"{name} is not running.", $"See 'mkctl why {name}'.");
 }

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Goals;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
@@ -23,13 +24,17 @@ internal abstract class StorageChangeCommand(string name, string description, Co
     /// <summary>Adds the options that all these commands have; last.</summary>
     protected void AddCommonOptions()
     {
+        Add(new Option<bool>("--wait") { Hidden = true });
         Add(_noWait);
         AddDryRun();
     }
 
     /// <inheritdoc/>
     protected override Task<GoalTracker?> PursueAsync(
-        CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation) =>
-        Task.FromResult<GoalTracker?>(
-            ReadyGoal.Track(session, $"Preparing {changed[0].Metadata.Name}", changed, !session.Value(_noWait)));
+        CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation)
+    {
+        var doing = $"Preparing {changed[0].Metadata.Name}";
+        return Task.FromResult<GoalTracker?>(
+            new GoalTracker(session, doing, Storage.GoalOf(changed)) { Waits = !session.Value(_noWait) });
+    }
 }

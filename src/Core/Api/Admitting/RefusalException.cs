@@ -1,0 +1,11 @@
+using Grpc.Core;
+using Microkernel.V1;
+
+namespace Microkernel.Api.Admitting;
+
+/// <summary>A refusal, with the impacts that a preview shows beside it.</summary>
+internal sealed class RefusalException(RpcException error, List<Impact> impacts)
+    : RpcException(error.Status, error.Trailers)
+{
+    public Assessment Assessment => new() { Impacts = { impacts } };
+}

@@ -1,0 +1,54 @@
+using Microkernel.Kernel.State;
+using Microkernel.Model;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
+
+namespace Microkernel.Api.Planning;
+
+/// <summary>Which resources follow which, by groups, orders and colocations. Pure.</summary>
+internal sealed class ResourceLinks
+{
+    public ResourceLinks(ClusterSnapshot snapshot)
+    {
+        var ordered =
+            from resource in snapshot.OfKind(Kind.Resource)
+            from first in snapshot.DependenciesOf(resource.Name())
+            select (Follower: resource.Name(), Leader: first);
+        var colocated =
+            from colocation in snapshot.OfKind(Kind.Colocation)
+            from pair in PairsOf(colocation.Colocation)
+            from follower in MembersOf(pair.Follower)
+            from leader in MembersOf(pair.Leader)
+            select (Follower: follower, Leader: leader);
+        var links = ordered.Concat(colocated).ToList();
+        Followers = links.ToLookup(link => link.Leader, link => link.Follower);
+        Leaders = links.ToLookup(link => link.Follower, link => link.Leader);
+
+        IEnumerable<string> MembersOf(string name) => snapshot.Find(Kind.Group, name)?.Group.Members ?? [name];
+    }
+
+    public ILookup<string, string> Followers { get; }
+
+    public ILookup<string, string> Leaders { get; }
+
+    /// <summary>Returns some resources, and all that can be reached from them.</summary>
+    public static HashSet<string> Reach(IEnumerable<string> resources, Func<string, IEnumerable<string>> neighbours)
+    {
+        var found = resources.ToHashSet();
+        var open = new Queue<string>(found);
+        while (open.TryDequeue(out var resource))
+        {
+            foreach (var next in neighbours(resource).Where(found.Add))
+            {
+                open.Enqueue(next);
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>The members of sets count as following each other.</summary>
+    private static IEnumerable<(string Follower, string Leader)> PairsOf(V1.ColocationSpec colocation) =>
+        colocation.Sets.SelectMany(set => set.Resources).ToList() is [var first, .. var others] all
+            ? all.Zip(others.Append(first))
+            : [(colocation.Resource, colocation.With)];
+}

@@ -1,0 +1,57 @@
+using Microkernel.Api.Planning;
+using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.Threading;
+using Microkernel.Model;
+using Microkernel.Model.Goals;
+using Microkernel.V1;
+
+namespace Microkernel.Api.Waiting;
+
+/// <summary>Plans a supposed change, and finds what would keep it from its goal for certain.</summary>
+internal sealed class GoalForecast(
+    KernelContext kernel, LocalStatus local, StatusBuilder status, PlanQuery plans, TimeProvider time)
+{
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>So long probes are waited for if the answer depends on them.</summary>
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(10);
+
+    public async Task<GetPlanResponse> PlanAsync(GetPlanRequest request, CancellationToken ct)
+    {
+        if (request.Goal is null && !ImpliedGoals(request, new()).Any())
+        {
+            return plans.Read(request);
+        }
+
+        for (var began = time.GetTimestamp(); ; await Task.Delay(PollInterval, time, ct))
+        {
+            var view = await kernel.InvokeAsync(local.Read);
+            var outlook =
+                await kernel.OffloadAsync(() => new Outlook(status.Build(view), plans.Read(view.Snapshot, request)));
+            var obstacles = new GoalObstacles(outlook);
+            var goals = request.Goal is { } given
+                ? [RequestedGoals.Of(given, view.Snapshot)]
+                : ImpliedGoals(request, outlook.Status);
+            var blocked = goals.Where(goal => obstacles.Of(goal).Count > 0 && !AvertsFencing(goal, outlook)).ToList();
+            if (blocked.Count == 0 || outlook is { KnowsWhatRuns: true } or { Status.Quorate: false }
+                || time.GetElapsedTime(began) > ProbeTimeout)
+            {
+                outlook.Plan.Obstacles.Add(blocked.Where(obstacles.AreFinal).SelectMany(obstacles.Of).Distinct());
+                return outlook.Plan;
+            }
+        }
+    }
+
+    private static IEnumerable<WaitRequest> ImpliedGoals(GetPlanRequest request, GetStatusResponse now) =>
+    [
+        .. request.Moves.Select(move => Goal.Of(move, now)),
+        .. request.StandbyNodes.Select(node => Goal.Of(NodeTarget.Standby, node)),
+        .. request.Objects.Where(one => one.Node is { Leave: true })
+            .Select(node => Goal.Of(NodeTarget.Offline, node.Name())),
+    ];
+
+    /// <summary>No node is fenced for the failed stop of a resource that is not wanted.</summary>
+    private static bool AvertsFencing(WaitRequest goal, Outlook outlook) =>
+        goal.Resources is { Target: ResourceTarget.Stopped, Nodes: [] } && outlook.Status.Of(goal.Resources.Names)
+            .Any(one => one.State == RunState.Failed && one.Failures.Any(failure => failure.Operation == "stop"));
+}

@@ -1,0 +1,119 @@
+using Microkernel.Api.Planning;
+using Microkernel.Model.Goals;
+using Microkernel.Model.Verdicts;
+using Microkernel.V1;
+using ShortfallCause = Microkernel.Scheduling.Plans.ShortfallCause;
+
+namespace Microkernel.Api.Waiting;
+
+/// <summary>Judges one wait by one observation. Only what the change touches counts. Pure.</summary>
+internal sealed class GoalJudge(WaitRequest goal, Observation now)
+{
+    /// <summary>How long a service may stay down while agents have yet to report where it can run.</summary>
+    private static readonly TimeSpan ScoreTimeout = TimeSpan.FromMinutes(1);
+
+    private readonly GetStatusResponse _status = now.Status;
+
+    /// <summary>What the goal is about, what follows that, and what has been interrupted to go along.</summary>
+    private HashSet<string> Touched => field ??= ResourceLinks.Reach(
+        Subjects().Select(one => one.Name),
+        name => now.Links.Followers[name].Concat(now.Links.Leaders[name].Where(IsInterrupted)));
+
+    /// <summary>What is to serve, and all that it needs.</summary>
+    private HashSet<string> Needed => field ??= ResourceLinks.Reach(
+        goal.Resources?.ToServe(_status).Select(one => one.Name) ?? [], now.Snapshot.DependenciesOf);
+
+    private List<ResourceStatus> Interrupted =>
+        field ??= [.. _status.Of(Touched).Where(one => one.Managed && IsInterrupted(one.Name))];
+
+    public WaitResponse Judge()
+    {
+        // A host that shuts down must not wait for a plan that its core cannot make.
+        if (now.Plan is null || _status.Revision < goal.Revision)
+        {
+            return TargetState.WithoutPlan(goal, _status);
+        }
+
+        var answer = TargetState.Read(goal, _status);
+        var next = now.Outlook.Plan.Actions.Where(action => Touched.Contains(Model.Outlook.ResourceOf(action.Resource)))
+            .Select(action => $"{action.Operation} of {action.Resource} on {action.Node} is due").FirstOrDefault();
+        answer.Activity = answer.Unlimited ? answer.Activity : next ?? "";
+        if (!answer.InTargetState)
+        {
+            AddObstacles(answer, isBusy: next is not null);
+        }
+        else if (_status.Quorate)
+        {
+            AddConsequences(answer, next);
+        }
+
+        return TargetState.Conclude(answer, goal, _status);
+    }
+
+    private void AddObstacles(WaitResponse answer, bool isBusy)
+    {
+        var obstacles = new GoalObstacles(now.Outlook);
+        if (obstacles.Of(goal) is not [_, ..] found)
+        {
+            return;
+        }
+
+        // A resource goes back if something that must run with it fails on the destination.
+        var isMove = goal.Resources?.IsMove() == true;
+        answer.Obstacles.Add(found.Union(isMove ? Interrupted.SelectMany(GoalObstacles.FailuresOf) : []));
+        // A host hands over all that it can before its wait fails.
+        answer.Stuck = obstacles.AreFinal(goal) && !(goal.Nodes is not null && isBusy) && !AwaitsVolume();
+    }
+
+    private void AddConsequences(WaitResponse answer, string? next)
+    {
+        var down = Interrupted.FindAll(IsDownUnasked);
+        var lasting = down.FindAll(one => !now.Outlook.ActionsOf(one.Name).Any());
+        var cancelled = NotRestarted().ToList();
+        answer.Obstacles.Add(lasting.Select(Describe).Concat(cancelled));
+        answer.Stuck = next is null && (cancelled.Count > 0 || lasting.Exists(StaysDown));
+        answer.Missing = next ?? down.Select(Describe).Concat(cancelled).Concat(OnProbation()).FirstOrDefault()
+            ?? (goal.Replicated ? _status.MissingCopy(Needed) : null) ?? "";
+    }
+
+    private IEnumerable<ResourceStatus> Subjects() => goal switch
+    {
+        { TouchesAll: true } => _status.Resources,
+        { Nodes: { } nodes } => _status.Resources.Where(one => now.ActorsOn(one.Name, goal.Revision)
+            .Concat(now.Outlook.ActionsOf(one.Name).Select(action => action.Node)).Any(nodes.Includes)),
+        _ => _status.Of(goal.Storage?.Names() ?? goal.Resources.Names),
+    };
+
+    private bool IsInterrupted(string resource) => now.InterruptionsOf(resource, goal.Revision).Any();
+
+    /// <summary>Admission has announced or refused the stops for a drained host and for lack of room.</summary>
+    private bool IsDownUnasked(ResourceStatus resource) =>
+        now.Plan!.Demands.GetValueOrDefault(resource.Name)?.Shortfall?.Cause switch
+        {
+            ShortfallCause.Disabled or ShortfallCause.Reserved or ShortfallCause.Drained or ShortfallCause.NoRoom =>
+                false,
+            ShortfallCause.FailedThere => !resource.Verdict.Availability.Serves(),
+            _ => resource is { Verdict.Availability: Availability.Down } or { State: RunState.Unclean },
+        };
+
+    private bool StaysDown(ResourceStatus resource) => now.Outlook.KnowsWhereToRun
+        || (now.Outlook.KnowsWhatRuns && resource.Failures.Any(last => last.Operation is "start" or "promote"))
+        || now.IdleFor.GetValueOrDefault(resource.Name) > ScoreTimeout;
+
+    private string Describe(ResourceStatus resource) =>
+        resource.Failures.FirstOrDefault(last => last.Operation == "start") is { } failure
+            ? $"{resource.Name} did not come back: its start failed on {failure.Node}: {failure.Reason}"
+            : now.Outlook.WhyNowhere(resource.Name) ?? $"{resource.Name} is down: {resource.Verdict.Reason}";
+
+    private IEnumerable<string> OnProbation() => Interrupted.Where(one => ResourceTargets.IsOnProbation(one, _status))
+        .Select(one => $"{one.Name} has only just started");
+
+    private IEnumerable<string> NotRestarted() =>
+        from resource in goal.Resources?.Target == ResourceTarget.Restarted ? goal.Resources.ToServe(_status) : []
+        where !now.ActorsOn(resource.Name, goal.Revision).Any()
+        select $"{resource.Name} has not stopped: the request was cancelled";
+
+    /// <summary>The plan has no start for what needs a volume until that volume has been filled.</summary>
+    private bool AwaitsVolume() => _status.Of(Needed).Any(_status.IsFilling)
+        && _status.Of(Needed).All(one => one is { Disabled: false, Failures: [] });
+}
