@@ -18,6 +18,12 @@ public static class RecipeBook
         try
         {
             var all = await cluster.ListAsync(cancellation);
+            if (request.HasDeletedGuest)
+            {
+                var storage = Storage.Of(all, await cluster.GetStatusAsync(cancellation));
+                return new() { Deleted = { StorageChanges.DeleteGuest(request.DeletedGuest, storage) } };
+            }
+
             var objects = await ObjectsOfAsync(request, all, cluster, cancellation);
             RequireValid(all, objects);
             RequireNoHostAddress(all, objects);
@@ -50,10 +56,12 @@ public static class RecipeBook
             { Address: { } address } => NewAddress.Expand(address, all),
             { Service: { } service } => NewService.Expand(service, all),
             { DefinedGuest: { } guest } => NewDefinedGuest.Expand(guest, all),
+            { GrownVolume: { } volume } => StorageChanges.Grow(volume, await ReadStorageAsync()),
+            { AddedDisk: { } disk } => StorageChanges.AddDisk(disk, await ReadStorageAsync()),
             _ => throw Mistakes.Invalid(
                 "", null,
                 "a recipe: pool, volume, guest, appliance, postgres, address, service, defined_guest"
-                + " or restored_guest"),
+                + ", restored_guest, grown_volume, added_disk or deleted_guest"),
         };
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));

@@ -11,15 +11,26 @@ internal static class RecipeCalls
     /// <summary>Returns the objects of a recipe.</summary>
     /// <exception cref="CommandFailure">It has a mistake; <paramref name="optionOf"/> names its field.</exception>
     public static async Task<IReadOnlyList<V1.Object>> ExpandAsync(
+        CommandSession session, ExpandRequest request, Func<string, string> optionOf, CancellationToken ct) =>
+        (await AnswerAsync(session, request, optionOf, ct)).Objects;
+
+    /// <summary>The same, with the whole answer.</summary>
+    public static async Task<ExpandResponse> AnswerAsync(
         CommandSession session, ExpandRequest request, Func<string, string> optionOf, CancellationToken cancellation)
     {
         var answer = await AskAsync(session, request, cancellation);
+        // An earlier sidecar finds no recipe in a request that it does not know.
+        if (answer is null or { Mistakes: [{ Kind: RecipeMistakeKind.Invalid, Field: "" }] })
+        {
+            answer = await RecipeBook.ExpandAsync(request, new SessionReader(session), cancellation);
+        }
+
         return answer.Mistakes is [var mistake, ..]
             ? throw MistakeFailures.Of(mistake, optionOf(mistake.Field))
-            : answer.Objects;
+            : answer;
     }
 
-    private static async Task<ExpandResponse> AskAsync(
+    private static async Task<ExpandResponse?> AskAsync(
         CommandSession session, ExpandRequest request, CancellationToken cancellation)
     {
         try
@@ -32,7 +43,7 @@ internal static class RecipeCalls
         catch (CommandFailure e) when (e.IsUnknownCall || e.ExitCode is ExitCodes.Refused or ExitCodes.Unreachable)
         {
             // Without the sidecar or the role for it, the caller's own rights decide.
-            return await RecipeBook.ExpandAsync(request, new SessionReader(session), cancellation);
+            return null;
         }
     }
 }

@@ -43,26 +43,14 @@ internal sealed class VmAddDiskCommand : StorageChangeCommand
         CommandSession session, CancellationToken cancellation)
     {
         var space = RecipeArguments.Disk(_space.Name, session.Value(_space));
-        var disk = GuestObjects.Disk(space.Pool, SizeText.Check(_space.Name, space.Size));
-        var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
-        var name = guest.Name();
-        if (storage.Status.Of([name]).Any(resource => resource.Nodes.Count > 0))
+        var recipe = new V1.AddedDiskRecipe
         {
-            throw new CommandFailure(
-                ExitCodes.Refused, $"{name} is running; nothing was changed.",
-                $"Stop it first: mkctl disable {name} --wait");
-        }
-
-        var volumes = GuestObjects.VolumesOf(guest);
-        var first = storage.Find("volume", StorageObjects.VolumeAgent, volumes[0]);
-        GuestObjects.NodesOf(storage, [Storage.PoolOf(first), space.Pool], "POOL");
-        var volume = Enumerable.Range(0, volumes.Length + 1).Select(n => $"{name}-disk{n}").Except(volumes).First();
-        V1.Object[] objects = [.. StorageObjects.Volume(volume, disk), .. GuestObjects.Uses(name, volume)];
-        storage.RequireNew(objects, session.Value(_reuse));
-        storage.RequireRoom(objects);
-        guest.Resource.Parameters["volumes"] += $",{volume}";
-        return [.. objects, guest];
+            Guest = session.Value(_name),
+            Pool = space.Pool,
+            Size = space.Size,
+            Reuse = session.Value(_reuse),
+        };
+        return await RecipeCalls.ExpandAsync(session, new() { AddedDisk = recipe }, _ => _space.Name, cancellation);
     }
 
     /// <inheritdoc/>

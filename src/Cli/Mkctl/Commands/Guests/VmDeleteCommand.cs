@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Model;
 using Microkernel.Workflows.Volumes;
@@ -27,18 +28,10 @@ internal sealed class VmDeleteCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
-        var name = guest.Name();
-        var volumes = GuestObjects.VolumesOf(guest);
-        var objects = StorageObjects.WithConstraints(storage.All, [name, .. volumes]);
-        var secret = GuestObjects.SecretOf(name);
-        if (guest.Resource.SecretParameters.GetValueOrDefault("user-data")?.Secret == secret)
-        {
-            objects.AddRange(storage.All.Where(o => o.Secret is not null && o.Name() == secret));
-        }
-
-        var answer = await StorageCalls.DeleteAsync(session, objects, cancellation);
+        var name = session.Value(_name);
+        var made = await RecipeCalls.AnswerAsync(session, new() { DeletedGuest = name }, _ => _name.Name, cancellation);
+        var volumes = made.Deleted.Where(one => one.Kind == "Resource" && one.Name != name).Select(one => one.Name);
+        var answer = await StorageCalls.DeleteAsync(session, made.Deleted, cancellation);
         session.Print(answer, [$"Resource/{name}"], () => session.Out.WriteLine(
             $"{name} is deleted. The data of {string.Join(", ", volumes)} is kept; see 'mkctl volume list'."));
         return ExitCodes.Ok;

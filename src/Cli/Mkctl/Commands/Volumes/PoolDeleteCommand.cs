@@ -38,7 +38,7 @@ internal sealed class PoolDeleteCommand : ClusterCommand
         }
 
         var objects = StorageObjects.WithConstraints(storage.All, name);
-        var answer = await StorageCalls.DeleteAsync(session, objects, cancellation);
+        var answer = await StorageCalls.DeleteAsync(session, objects.Select(one => one.Reference()), cancellation);
         var kept = pool.Stored.Any() ? $", with the data of {string.Join(", ", pool.Stored)}" : "";
         session.Print(answer, [$"Resource/{name}"], () => session.Out.WriteLine(
             $"{name} is deleted. Its disks are left as they are{kept}."));

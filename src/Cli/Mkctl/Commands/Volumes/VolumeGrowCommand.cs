@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Workflows.Volumes;
@@ -32,20 +33,8 @@ internal sealed class VolumeGrowCommand : StorageChangeCommand
     protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
-        var size = session.Value(_size);
-        var sizeMiB = SizeText.ParseMiB(size) ?? throw CommandFailure.Usage(_size.Name, size, SizeText.Expected);
-        var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var volume = storage.Find("volume", StorageObjects.VolumeAgent, session.Value(_name)).Clone();
-        var pool = storage.PoolNamed(Storage.PoolOf(volume));
-        var allocatedMiB = pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(volume.Metadata.Name));
-        if (Pool.InExtents(sizeMiB) < allocatedMiB)
-        {
-            throw CommandFailure.Usage(_size.Name, size, $"at least {allocatedMiB}M: a volume cannot shrink");
-        }
-
-        volume.Resource.Parameters["size"] = size;
-        storage.RequireRoom([volume]);
-        return [volume];
+        var recipe = new V1.GrownVolumeRecipe { Name = session.Value(_name), Size = session.Value(_size) };
+        return await RecipeCalls.ExpandAsync(session, new() { GrownVolume = recipe }, _ => _size.Name, cancellation);
     }
 
     /// <inheritdoc/>
