@@ -63,6 +63,11 @@ internal abstract class ChangeCommand : ClusterCommand
         CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation) =>
         Task.FromResult<GoalTracker?>(null);
 
+    /// <summary>Follows a change that has been made.</summary>
+    protected virtual Task FinishAsync(
+        CommandSession session, GoalTracker tracker, ApplyResponse answer, CancellationToken cancellation) =>
+        tracker.FinishAsync(answer.Revision, cancellation);
+
     /// <inheritdoc/>
     protected sealed override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
@@ -80,7 +85,7 @@ internal abstract class ChangeCommand : ClusterCommand
         await ManifestApplier.PrintAsync(session, changed, answer, dryRun, cancellation, Verb, warns: tracker is null);
         if (tracker is not null && !dryRun)
         {
-            await tracker.FinishAsync(answer.Revision, cancellation);
+            await FinishAsync(session, tracker, answer, cancellation);
         }
 
         return ExitCodes.Ok;

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
+using Microkernel.Cli.Failures;
+using Microkernel.Cli.Goals;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Volumes;
@@ -45,6 +47,24 @@ internal sealed class CreatePoolCommand : StorageChangeCommand
         var hosts = RecipeArguments.Hosts(session, _disks, _addresses);
         var recipe = new PoolRecipe { Name = session.Value(_name), Hosts = { hosts } };
         return RecipeCalls.ExpandAsync(session, new() { Pool = recipe }, OptionOf, cancellation);
+    }
+
+    /// <summary>Only its start finds out whether a disk is empty. Deleting a pool erases nothing.</summary>
+    protected override async Task FinishAsync(
+        CommandSession session, GoalTracker tracker, ApplyResponse answer, CancellationToken cancellation)
+    {
+        try
+        {
+            await base.FinishAsync(session, tracker, answer, cancellation);
+        }
+        catch (CommandFailure e) when (e.ExitCode == ExitCodes.Failed)
+        {
+            await StorageCalls.DeleteAsync(session, answer.Results.Select(result => result.Object), cancellation);
+            throw new CommandFailure(
+                e.ExitCode, $"The pool {session.Value(_name)} cannot be created, and is no longer declared.",
+                "Fix what is named above, and repeat with the same name. A disk that it has taken is used again.",
+                e.Details);
+        }
     }
 
     private string OptionOf(string field) => field switch
