@@ -1,4 +1,5 @@
 using Microkernel.Cli.Output;
+using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.StatusView;
@@ -19,18 +20,38 @@ internal static class ProblemSection
         }
 
         page.WriteTitle("Problems");
-        foreach (var same in status.Problems.GroupBy(
-            p => (p.Code, p.Severity, Repetition.Shape(p.Message, p.About?.Name ?? string.Empty))))
+        var faults = Fault.Among(status.Problems);
+        foreach (var same in faults.GroupBy(fault => ShapeOf(fault.Cause)))
         {
-            Write(page, status, same.First(), [.. same.Skip(1).Select(p => p.About.Name)]);
+            Write(page, status, same.First(), [.. same.Skip(1).Select(fault => fault.Cause.About.Name)]);
+            WriteConsequences(page, [.. same.SelectMany(fault => fault.Consequences)]);
         }
 
-        page.WriteText($"For a problem's run-book: mkctl explain {status.Problems[0].Code}", tone: Tone.Faint);
+        page.WriteText($"For a problem's run-book: mkctl explain {faults[0].Cause.Code}", tone: Tone.Faint);
     }
 
-    private static void Write(StatusPage page, GetStatusResponse status, Problem problem, List<string> others)
+    private static (string, Severity, string) ShapeOf(Problem problem) =>
+        (problem.Code, problem.Severity, Repetition.Shape(problem.Message, problem.About?.Name ?? string.Empty));
+
+    private static void WriteConsequences(StatusPage page, List<Problem> consequences)
     {
-        var (word, tone) = problem.Severity switch
+        if (consequences.Count > 0)
+        {
+            page.WriteText("As a result:", indent: 4);
+        }
+
+        foreach (var same in consequences.GroupBy(ShapeOf))
+        {
+            var others = same.Skip(1).Select(problem => problem.About.Name).ToList();
+            var more = others.Count > 0 ? $" The same: {Repetition.Names(others)}" : string.Empty;
+            page.WriteText($"{same.First().Code}: {same.First().Message}{more}", indent: 6);
+        }
+    }
+
+    private static void Write(StatusPage page, GetStatusResponse status, Fault fault, List<string> others)
+    {
+        var problem = fault.Cause;
+        var (word, tone) = fault.Severity switch
         {
             Severity.Critical => ("CRITICAL", Tone.Bad),
             Severity.Info => ("info", Tone.Faint),

@@ -5,7 +5,7 @@ import { Offers } from "../components/Offers";
 import { Fold, Panel } from "../components/Page";
 import { ofSeverity } from "../components/displayState";
 import { naturally } from "../components/words";
-import { problems } from "./problems";
+import { causes, consequencesOf, severityOf } from "./problems";
 import { remediesOf } from "./remedies";
 import { runbooks } from "./RunbookPage";
 
@@ -14,8 +14,8 @@ const apartMax = 3;
 
 /** What needs somebody, the worst first: each a headline, one cause and a button. */
 export function Problems() {
-  if (problems.value.length === 0) return null;
-  const alike = Map.groupBy(problems.value, ({ code, severity }) => `${code} ${severity}`);
+  if (causes.value.length === 0) return null;
+  const alike = Map.groupBy(causes.value, ({ code, severity }) => `${code} ${severity}`);
   return (
     <Panel title="Problems" look="problems">
       {[...alike].map(([key, all]) => (all.length > apartMax ? <Many key={key} all={all} /> : <Each key={key} all={all} />))}
@@ -47,8 +47,8 @@ function Each({ all }: { all: readonly Problem[] }) {
 }
 
 function One({ problem }: { problem: Problem }) {
-  const { code, severity, about, message } = problem;
-  const displayState = ofSeverity(severity);
+  const { code, about, message } = problem;
+  const displayState = ofSeverity(severityOf(problem));
   const headline = headlineOf(problem);
   const page = about && ["Node", "Resource"].includes(about.kind) ? to(about.kind.toLowerCase(), about.name) : undefined;
   return (
@@ -57,13 +57,14 @@ function One({ problem }: { problem: Problem }) {
         <StateBadge displayState={displayState} quiet /> {page ? <a href={page}>{headline}</a> : headline}
       </h3>
       <Offers offers={remediesOf([problem])} />
-      <p>{causeOf(problem)}</p>
+      <p>{causeOf(problem)}<Results all={consequencesOf(problem)} /></p>
       <RunbookLink code={code} />
       <Fold summary="Details">
         {() => (
           <>
             <p>{message}</p>
             <p>{problem.remedy}</p>
+{consequencesOf(problem).map((one) => (<p key={one.message}>{one.message}</p>))}
             <p>
               <code class="faint">{code}</code>
             </p>
@@ -74,9 +75,15 @@ function One({ problem }: { problem: Problem }) {
   );
 }
 
+function Results({ all }: { all: readonly Problem[] }) {
+  const lines = [...new Set(all.map(headlineOf))];
+  const more = lines.length > apartMax ? `; and ${lines.length - apartMax} more` : "";
+  return lines.length === 0 ? null : (<><br /><strong>As a result:</strong> {lines.slice(0, apartMax).join("; ")}{more}.</>);
+}
+
 function Many({ all }: { all: readonly Problem[] }) {
   const first = all[0]!;
-  const displayState = ofSeverity(first.severity);
+  const displayState = ofSeverity(severityOf(first));
   return (
     <article class={`problem ${displayState.tone}`}>
       <h3>
@@ -84,7 +91,7 @@ function Many({ all }: { all: readonly Problem[] }) {
       </h3>
       <Offers offers={remediesOf(all)} />
       <p>
-        {causeOf(first)} <span class="faint">({nameOf(first)})</span>
+        {causeOf(first)} <span class="faint">({nameOf(first)})</span><Results all={all.flatMap(consequencesOf)} />
       </p>
       <RunbookLink code={first.code} />
       <Fold summary={`Show all ${all.length}`}>{() => <Each all={all} />}</Fold>

@@ -133,6 +133,7 @@ internal sealed class StatusBuilder(
         problems.ForEach(problem => problem.Headline = Headlines.Of(problem));
         status.Problems.Clear();
         status.Problems.Add(problems);
+        new ProblemCauses(status, plan).Link();
         ProblemSummaries.AddTo(status);
         status.Health = HealthSummary.Of(status);
     }

@@ -28,14 +28,16 @@ internal static class ExpectedProblems
             var earlier = before.GetValueOrDefault(topic.Key);
             var since = earlier is null || earlier.Equals(NotYet) ? status.Time : earlier;
             var followsLoss = (hasLoss || earlier is not null) && topic.All(IsLackOfReserve);
+            // An operator has taken that host out of service, and knows that it is no reserve.
+            var isPlanned = topic.All(one => IsLackOfReserve(one) && one.CausedBy?.Code == "MK-NODE-LEFT");
             if (known.Contains(topic.Key) || status.Time.Since(since) >= Patience
-                || !(followsLoss || topic.All(problem => problem.Transient)))
+                || !(followsLoss || isPlanned || topic.All(problem => problem.Transient)))
             {
                 news.AddRange(topic);
             }
             else
             {
-                state.Expected[topic.Key] = followsLoss && isAway ? NotYet : since;
+                state.Expected[topic.Key] = isPlanned || (followsLoss && isAway) ? NotYet : since;
             }
         }
 

@@ -50,7 +50,7 @@ internal static class NotificationText
         message.State = isOver ? NotificationState.Over : NotificationState.Open;
         message.Id = $"{message.Incident}.{status.Time.ToDateTimeOffset().ToUnixTimeMilliseconds()}";
         (message.Cluster, message.Node, message.Time) = (status.Cluster, status.Node, status.Time);
-        message.Problems.Add(problems.Take(LinesMax)
+        message.Problems.Add(Fault.Among(problems).SelectMany(one => one.Consequences.Prepend(one.Cause)).Take(LinesMax)
             .Select(problem => new Problem(problem) { Message = Cut(problem.Message, SentenceCharacters) }));
         foreach (var cause in message.Causes)
         {
@@ -123,7 +123,10 @@ internal static class NotificationText
             $"Began {Moment(message.Began)}; reported by {message.Node} at {Moment(message.Time)}.",
         ];
         var isOver = message.State == NotificationState.Over;
-        var open = message.Problems.Select(problem => $"{problem.Code}: {problem.Message}").ToList();
+        var faults = Fault.Among(message.Problems);
+        var open = faults.SelectMany(fault => fault.Consequences
+            .Select(one => $"  as a result, {one.Code}: {one.Message}")
+            .Prepend($"{fault.Cause.Code}: {fault.Cause.Message}")).ToList();
         if (problems > open.Count)
         {
             open.Add($"and {problems - open.Count} more");
@@ -140,7 +143,7 @@ internal static class NotificationText
         }
 
         List<string> remedies =
-            [.. message.Problems.Select(problem => problem.Remedy).Where(remedy => remedy.Length > 0).Distinct()];
+            [.. faults.Select(fault => fault.Cause.Remedy).Where(remedy => remedy.Length > 0).Distinct()];
         if (isOver && status.EffectiveHealth() is { Severity: Severity.Critical } health)
         {
             remedies.Insert(0, $"The cluster is still critical ({health.Headline}): see 'mkctl status'.");
