@@ -146,10 +146,11 @@ groups:
       - alert: MicrokernelResourceDown
         # The second half is for what is unknown, and for cores that give no verdicts.
         expr: >-
-          max by (job, resource) (microkernel_resource_availability{availability="down"})
+          (max by (job, resource) (microkernel_resource_availability{availability="down"})
           or (max by (job, resource) (microkernel_resource_wanted) == 1
             unless on (job, resource) microkernel_resource_state{state=~"started|starting|migrating"}
-            unless on (job, resource) microkernel_resource_availability{availability=~"available|degraded|stopped"})
+            unless on (job, resource) microkernel_resource_availability{availability=~"available|degraded|stopped"}))
+          unless on (job, resource) microkernel_resource_planned_outage == 1
         for: 2m
         labels: { severity: critical, code: MK-RESOURCE-DOWN }
         annotations:
@@ -200,12 +201,20 @@ groups:
   - name: microkernel.drivers
     rules:
       - alert: MicrokernelDriverUnreachable
-        expr: microkernel_driver_active == 0
+        expr: microkernel_driver_active{driver!~"jobs|drill"} == 0
         for: 1m
         labels: { severity: critical, code: MK-DRIVER-UNREACHABLE }
         annotations:
           summary: 'Driver {{ $labels.driver }} of {{ $labels.instance }} does not answer'
           description: 'What it manages continues, unwatched; nothing of it can be started or stopped there.'
+          runbook_url: docs/operator-guide/runbooks.md#mk-driver-unreachable
+      - alert: MicrokernelSidecarUnreachable
+        expr: microkernel_driver_active{driver=~"jobs|drill"} == 0
+        for: 1m
+        labels: { severity: warning, code: MK-DRIVER-UNREACHABLE }
+        annotations:
+          summary: 'The {{ $labels.driver }} sidecar of {{ $labels.instance }} does not answer'
+          description: 'No service depends on it.'
           runbook_url: docs/operator-guide/runbooks.md#mk-driver-unreachable
       - alert: MicrokernelDriverUnwell
         expr: microkernel_driver_health < 2 and microkernel_driver_active == 1

@@ -15,6 +15,20 @@ tests:
               summary: 'Driver ocf of a does not answer'
               description: 'What it manages continues, unwatched; nothing of it can be started or stopped there.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-driver-unreachable'
+  - name: MicrokernelSidecarUnreachable
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_driver_active{job="mk",instance="a",driver="jobs"}', values: '0x20' }
+    alert_rule_test:
+      - { eval_time: 2m, alertname: MicrokernelDriverUnreachable }
+      - eval_time: 2m
+        alertname: MicrokernelSidecarUnreachable
+        exp_alerts:
+          - exp_labels: { severity: warning, code: MK-DRIVER-UNREACHABLE, job: mk, instance: a, driver: jobs }
+            exp_annotations:
+              summary: 'The jobs sidecar of a does not answer'
+              description: 'No service depends on it.'
+              runbook_url: 'docs/operator-guide/runbooks.md#mk-driver-unreachable'
   - name: MicrokernelDriverUnwell
     interval: 15s
     input_series:

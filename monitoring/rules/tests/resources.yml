@@ -110,3 +110,10 @@ tests:
               summary: 'db should run and does not'
               description: 'No node can or may run it.'
               runbook_url: 'docs/operator-guide/runbooks.md#mk-resource-down'
+  - name: a first start pages nobody
+    interval: 15s
+    input_series:
+      - { series: 'microkernel_resource_availability{job="mk",resource="db",availability="down"}', values: '1x20' }
+      - { series: 'microkernel_resource_planned_outage{job="mk",resource="db"}', values: '1x20' }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: MicrokernelResourceDown }

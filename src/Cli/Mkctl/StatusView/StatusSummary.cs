@@ -80,7 +80,10 @@ internal static class StatusSummary
         + (running.Count > Repetition.NamedMax ? $"; {running.Count - Repetition.NamedMax} more" : "");
 
     private static string Online(GetStatusResponse status) =>
-        $"{status.Nodes.Count(n => n.State == NodeState.Online)} of {Count(status.Nodes.Count, "node")} online";
+        $"{status.Nodes.Count(IsOnline)} of {Count(status.Nodes.Count, "node")} online";
+
+    private static bool IsOnline(NodeStatus node) =>
+        node is { State: NodeState.Online } or { State: NodeState.Joining, Verdict.Transient: false };
 
     private static string Count(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 }

@@ -22,6 +22,9 @@ internal static class ResourceGauges
         Add("microkernel_resource_availability",
             "Always 1; the label is the verdict on the resource: available, degraded, down, unknown or stopped.",
             resource => [new(1, Name(resource), new("availability", resource.Verdict.Availability.Word()))]);
+        Add("microkernel_resource_planned_outage",
+            "1 for a resource that is down only for its first start or a requested change.",
+            resource => [new(resource.Verdict.Planned ? 1 : 0, Name(resource))]);
         Add("microkernel_resource_active", "1 for each node that a resource is active on.",
             resource => resource.Nodes.Select(node => new Measurement<int>(1, Name(resource), new("node", node))));
         Add(

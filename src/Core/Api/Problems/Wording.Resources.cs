@@ -33,7 +33,9 @@ internal static partial class Wording
             + $"{(resources.Count > 1 ? $" and on {resources.Count - 1} more" : "")}.",
             "Wait. To see the steps that remain: mkctl plan");
         problem.Headline = $"{Headlines.Are(resources, "resources")} {first.Availability.Word()} during a change";
-        problem.Severity = first.Availability == Availability.Down ? Severity.Critical : Severity.Warning;
+        problem.Severity = first is { Availability: Availability.Down, Planned: false }
+            ? Severity.Critical
+            : Severity.Warning;
         problem.Transient = true;
         return problem;
     }

@@ -21,7 +21,7 @@ internal sealed class NodeJudge(
         {
             Availability = availability,
             Reason = reason,
-            Transient = status.Quorate && node.State == NodeState.Joining,
+            Transient = status.Quorate && node.State == NodeState.Joining && !OnlyProbesNewResources(node),
         };
     }
 
@@ -32,7 +32,7 @@ internal sealed class NodeJudge(
         NodeState.Offline when GracefulLeave.IsWantedOf(snapshot, node.Name) =>
             (Availability.Stopped, "it is out of service"),
         NodeState.Offline => (Availability.Down, node.Reason),
-        not NodeState.Online => (Availability.Unknown, node.Reason),
+        not NodeState.Online when !OnlyProbesNewResources(node) => (Availability.Unknown, node.Reason),
         _ when isSilent(node.Name) => (Availability.Unknown, "it does not answer"),
         _ when FaultOf(node) is { } fault => (Availability.Degraded, fault),
         _ when node.Standby => (Availability.Stopped, "it is in standby"),
@@ -45,5 +45,12 @@ internal sealed class NodeJudge(
             .Where(problem => problem is { About.Kind: "Node", Severity: >= Severity.Warning }
                 && problem.About.Name == node.Name && !problem.Code.StartsWith("MK-DRILL", StringComparison.Ordinal))
             .Select(Headlines.Of).FirstOrDefault()
-        ?? (node.Reason.Length > 0 ? node.Reason : null);
+        ?? (node is { State: NodeState.Online, Reason.Length: > 0 } ? node.Reason : null);
+
+    /// <summary>A node is "joining" while it is probed for what was declared after it had joined.</summary>
+    private bool OnlyProbesNewResources(NodeStatus node) => node.State == NodeState.Joining
+        && snapshot.Reports.GetValueOrDefault(node.Name)?.Incarnation == snapshot.Members[node.Name].Incarnation
+        && Discovery.Unprobed(snapshot, node.Name).All(name =>
+            snapshot.Find(V1.Object.SpecOneofCase.Resource, name)!.Metadata is { Generation: 1 } created
+            && created.Revision > snapshot.Members.RevisionOf(node.Name));
 }

@@ -19,18 +19,32 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
     private readonly bool _isAtRest = status.Transition is null && plan is not { Actions.Count: > 0 }
         && status.Nodes.All(node => node.State != NodeState.Joining);
 
+    private readonly PlannedOutages _planned = new(status, snapshot, plan);
+
+    private HashSet<string> BrokenOffMigrations => field ??=
+    [
+        .. from copy in snapshot.Resources.Notable
+           where copy.Value is { State: Node.V1.RecordedState.Unspecified, MayHaveLeftFor.Length: > 0 }
+           where snapshot.Members.GetValueOrDefault(copy.Key.Node)?.State == Node.V1.MemberState.Online
+           select copy.Key.Resource,
+    ];
+
     /// <param name="resource">The resource.</param>
     /// <param name="last">The verdict before: a lasting fault stays one while something else is acted on.</param>
     public Verdict Of(ResourceStatus resource, Verdict? last)
     {
         var (availability, reason) = Compare(resource);
         var isFault = availability is not (Availability.Available or Availability.Stopped);
+        var isTransient = isFault && status.Quorate && !_isAtRest && resource.State != RunState.Unclean
+            && (last is not { Transient: false } || last.Availability != availability);
+        var isPlanned = availability == Availability.Down && (isTransient || _planned.AwaitsFirstPrimary(resource))
+            && _planned.Include(resource);
         return new Verdict
         {
             Availability = availability,
             Reason = reason,
-            Transient = isFault && status.Quorate && !_isAtRest && resource.State != RunState.Unclean
-                && (last is not { Transient: false } || last.Availability != availability),
+            Transient = isTransient || isPlanned,
+            Planned = isPlanned,
         };
     }
 
@@ -79,7 +93,8 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
         var doubt = resource.Instances
             .Where(one => one.State == RunState.Unclean || Runs(one))
             .Where(one => demand.Promoted == 0 || one.Promoted || one.Unconfirmed)
-            .Select(Doubt).OfType<string>().FirstOrDefault();
+            .Select(Doubt).OfType<string>().FirstOrDefault()
+            ?? (BrokenOffMigrations.Contains(resource.Name) ? "it has yet to be found after a failed migration" : null);
         if (doubt is not null || !status.Quorate)
         {
             return (Availability.Unknown, doubt ?? $"{status.Node} has no quorum, and cannot ask the other nodes");

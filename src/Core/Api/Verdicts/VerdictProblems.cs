@@ -33,6 +33,7 @@ internal static class VerdictProblems
             .. status.Resources.Select(resource => OfResource(resource, found)).OfType<Problem>(),
             .. from resource in status.Resources
                where resource.Verdict.Transient
+               orderby resource.Verdict.Planned
                group resource by resource.Verdict.Availability into alike
                select Wording.InTransition(status.Cluster, [.. alike.Select(one => one.Name)], alike.First().Verdict),
         ];

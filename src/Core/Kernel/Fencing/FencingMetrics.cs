@@ -14,7 +14,7 @@ internal sealed class FencingMetrics : IDisposable
     public FencingMetrics()
     {
         _fencings = _meter.CreateCounter<long>("microkernel_fencings_total",
-            description: "Nodes fenced while this node led, by result: verified_off or failed.");
+            description: "Nodes fenced while this node led, by result: verified_off, withdrawn or failed.");
         _shots = _meter.CreateCounter<long>("microkernel_fence_device_uses_total",
             description: "Uses of fence devices while this node led, by device, action and result: succeeded or failed.");
         _nearMisses = _meter.CreateCounter<long>("microkernel_near_misses_total",
@@ -28,7 +28,7 @@ internal sealed class FencingMetrics : IDisposable
     /// <summary>A fencing has ended.</summary>
     public void Ended(FencingRecord fencing)
     {
-        _fencings.Add(1, Result(fencing.VerifiedOff ? "verified_off" : "failed"));
+        _fencings.Add(1, Result(fencing.VerifiedOff ? "verified_off" : fencing.Withdrawn ? "withdrawn" : "failed"));
         foreach (var shot in fencing.Shots)
         {
             _shots.Add(1, new("device", shot.Device), new("action", shot.Action),

@@ -46,7 +46,8 @@ internal sealed class StatusIsTrue(ClusterWorld world)
     private IEnumerable<string> FalseClaims(GetStatusResponse status, ClusterSnapshot snapshot)
     {
         var verdicts = status.Resources.Select(resource => resource.Verdict.Availability).ToList();
-        var least = verdicts.Contains(Availability.Down) ? Severity.Critical
+        var least = status.Resources.Any(one => one.Verdict is { Availability: Availability.Down, Planned: false })
+            ? Severity.Critical
             : verdicts.Concat(status.Nodes.Select(node => node.Verdict.Availability))
                 .All(one => one is Availability.Available or Availability.Stopped) ? Severity.Info : Severity.Warning;
         world.Check(status.Health.Severity >= least, "status is true", $"{status.Node}: {status.Health.Headline}");
