@@ -18,6 +18,8 @@ internal static class DrbdCatalogue
             """.ReplaceLineEndings(" ").Trim(),
         Traits = new AgentTraits
         {
+            // By them DRBD learns that a peer was fenced; it would otherwise hold all writes until its own timeout.
+            NeedsNotifications = true,
             ExclusiveUses =
             {
                 new ExclusiveUse { Kind = "DRBD resource", Parameters = { "resource" }, DefaultsToName = true },

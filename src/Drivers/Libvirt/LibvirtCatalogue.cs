@@ -42,6 +42,7 @@ internal static class LibvirtCatalogue
                 new ExclusiveUse { Kind = "volume", Parameters = { "state-volume" } },
             },
             RestartNeedsConsent = true,
+            DefersParameters = true,
             UtilizationParameters = { [Memory] = "memory" },
         },
         Parameters =

@@ -47,7 +47,7 @@ internal static class EmptyNodeRule
         // A request for its removal has had it probed.
         return member is { State: not MemberState.Offline, Incarnation.Length: > 0 }
             && !snapshot.Removals.ContainsKey(node)
-            && Refreshes.InPeoplesHands(snapshot, node).FirstOrDefault() is { } unwatched
+            && Refreshes.Unmanaged(snapshot, node).FirstOrDefault() is { } unwatched
             ? new Objection(
                 $"{unwatched.Name()} is disabled, unmanaged or in maintenance, and may have been started on {node} by "
                 + $"hand. Run 'mkctl node down {node} --wait' first")

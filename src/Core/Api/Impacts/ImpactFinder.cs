@@ -49,6 +49,6 @@ internal sealed class ImpactFinder(PlanComparison change, Findings findings)
         }
 
         return end.Has(ImpactEffect.Restarts, ImpactCause.Edited, $"Stop it first with 'mkctl disable {end.Resource}'"
-            + (agent == Defaults.GuestAgent ? ", or set next.PARAMETER for its next start" : ""));
+            + (change.After.Agents.Of(agent).DefersParameters ? ", or set next.PARAMETER for its next start" : ""));
     }
 }

@@ -73,7 +73,7 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
         answer.Obstacles.Add(lasting.Select(Describe).Concat(cancelled));
         answer.Stuck = next is null && (cancelled.Count > 0 || lasting.Exists(StaysDown));
         answer.Missing = next ?? down.Select(Describe).Concat(cancelled).Concat(OnProbation()).FirstOrDefault()
-            ?? (goal.Replicated ? _status.MissingCopy(Needed) : null) ?? "";
+            ?? (goal.Replicated ? MissingCopy() : null) ?? "";
     }
 
     private IEnumerable<ResourceStatus> Subjects() => goal switch
@@ -114,6 +114,16 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
         select $"{resource.Name} has not stopped: the request was cancelled";
 
     /// <summary>The plan has no start for what needs a volume until that volume has been filled.</summary>
-    private bool AwaitsVolume() => _status.Of(Needed).Any(_status.IsFilling)
-        && _status.Of(Needed).All(one => one is { Disabled: false, Failures: [] });
+    private bool AwaitsVolume() => _status.Of(Needed).All(one => one is { Disabled: false, Failures: [] })
+        && NeededVolumes().Any(volume => CompleteCopiesOf(volume) < volume.Nodes.Count
+            && !_status.Problems.Any(one => one.Code == "MK-VOLUME-INCOMPLETE" && one.About.Name == volume.Name));
+
+    private string? MissingCopy() => NeededVolumes().Where(volume => CompleteCopiesOf(volume) < 2)
+        .Select(volume => $"{volume.Name} is not complete on both hosts").FirstOrDefault();
+
+    private IEnumerable<ResourceStatus> NeededVolumes() =>
+        _status.Of(Needed).Where(one => now.Snapshot.Agents.Has(one.Agent, traits => traits.ReportsCopies));
+
+    private int CompleteCopiesOf(ResourceStatus volume) => _status.Nodes.Count(node =>
+        node.State == NodeState.Online && node.Volumes.GetValueOrDefault(volume.Name) is { Complete: true });
 }

@@ -38,7 +38,7 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
     ];
 
     /// <summary>The records that decide it, and that a person or a hypervisor may have outdated at any time.</summary>
-    public IEnumerable<ResourceOnNode> ToProbeFirst => InPeoplesHands.Union(PossibleArrivals)
+    public IEnumerable<ResourceOnNode> ToProbeFirst => Unmanaged.Union(PossibleArrivals)
         .Union(ClaimsOfAliases.Select(alias => _at with { Node = alias.Node })).Where(rival => IsOnline(rival.Node));
 
     private IEnumerable<ResourceOnNode> AliasesElsewhere =>
@@ -50,7 +50,7 @@ internal sealed class ClaimCheck(ClusterSnapshot snapshot, string node, ExecuteR
 
     private IEnumerable<ResourceOnNode> ClaimsOfAliases => AliasesElsewhere.Where(at => Claims.IsHeld(snapshot, at));
 
-    private IEnumerable<ResourceOnNode> InPeoplesHands =>
+    private IEnumerable<ResourceOnNode> Unmanaged =>
         AddsCopy && Limit is not null
             ? Nodes.Where(snapshot.HasOwnMaintenance).SelectMany(RivalsOn).Where(at => Claims.IsLookedFor(snapshot, at))
             : [];

@@ -1,5 +1,6 @@
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Fencing;
@@ -7,10 +8,6 @@ namespace Microkernel.Kernel.Fencing;
 /// <summary>Tells the fence devices that end a host's boot from those that only cut it off. Pure.</summary>
 internal static class PowerDevices
 {
-    /// <summary>Their "off" is a closed port, and they need not be declared as unfencing.</summary>
-    private static readonly string[] FabricAgents =
-        ["fence_brocade", "fence_cisco_mds", "fence_compute", "fence_ifmib", "fence_sanbox2"];
-
     public static bool AreAllOf(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
         level.Devices.All(step => SwitchesPower(snapshot, step.Device));
 
@@ -23,6 +20,7 @@ internal static class PowerDevices
 
     private static bool SwitchesPower(ClusterSnapshot snapshot, string device) =>
         snapshot.Find(Kind.FenceDevice, device)?.FenceDevice.Agent is { } agent
-        && !BuiltInDevices.Has(agent) && !FabricAgents.Contains(agent.Split(':')[^1])
+        && !BuiltInDevices.Has(agent)
+        && !snapshot.Agents.Has(AgentTraitsTable.FencePrefix + agent.Split(':')[^1], traits => traits.OnlyIsolates)
         && !snapshot.Agents.OfFenceAgent(agent).ProvesNothing && !UnfencingPolicy.IsNeeded(snapshot, device);
 }

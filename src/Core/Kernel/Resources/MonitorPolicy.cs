@@ -54,7 +54,7 @@ internal static class MonitorPolicy
         var resource = InstanceNames.ResourceOf(at.Resource);
         return InstanceState.Of(record).Phase == InstancePhase.Stopped && snapshot.DeclarationOf(resource) is not null
             && !snapshot.NotProbedOn(at.Node).Contains(resource)
-            && Refreshes.InPeoplesHands(snapshot, at.Node).All(one => one.Name() != resource);
+            && Refreshes.Unmanaged(snapshot, at.Node).All(one => one.Name() != resource);
     }
 
     /// <summary>

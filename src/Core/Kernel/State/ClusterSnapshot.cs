@@ -104,8 +104,15 @@ internal sealed partial record ClusterSnapshot
         FindPlanned(Object.SpecOneofCase.Resource, InstanceNames.ResourceOf(instance));
 
     /// <summary>How a resource is cloned, by itself or with its group; null when it is not.</summary>
-    public Microkernel.V1.CloneSpec? CloneOf(string resource) =>
-        Index.CloneOf(resource, FindPlanned(Object.SpecOneofCase.Resource, resource)?.Resource);
+    public Microkernel.V1.CloneSpec? CloneOf(string resource)
+    {
+        var spec = FindPlanned(Object.SpecOneofCase.Resource, resource)?.Resource;
+        var clone = Index.CloneOf(resource, spec);
+        return clone is { Notify: false, Promotable: not null }
+            && Agents.Has(spec?.Agent ?? "", traits => traits.NeedsNotifications)
+            ? new(clone) { Notify = true }
+            : clone;
+    }
 
     /// <summary>
     /// Resources that stop only after an instance has, by groups and orders; without those that they depend on in turn.

@@ -100,13 +100,8 @@ internal sealed class ObjectIndex
         _byName.TryGetValue(kind, out var ofKind) && ofKind.TryGetValue(name, out var found) ? found : null;
 
     /// <summary>A member of a group is cloned only with its group, as the scheduler has it.</summary>
-    public CloneSpec? CloneOf(string name, ResourceSpec? resource)
-    {
-        var clone = GroupsOfMembers.TryGetValue(name, out var group) ? group.Clone_ : resource?.Clone_;
-        return clone is { Notify: false, Promotable: not null } && NotifiedAgents.Include(resource?.Agent)
-            ? new CloneSpec(clone) { Notify = true }
-            : clone;
-    }
+    public CloneSpec? CloneOf(string name, ResourceSpec? resource) =>
+        GroupsOfMembers.TryGetValue(name, out var group) ? group.Clone_ : resource?.Clone_;
 
     /// <summary>Resources that locations keep from being probed on a node.</summary>
     public IReadOnlySet<string> NotProbedOn(string node) =>

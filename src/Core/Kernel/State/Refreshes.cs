@@ -47,7 +47,7 @@ internal static class Refreshes
             var endsMaintenance = before.HasOwnMaintenance(node) && !after.HasOwnMaintenance(node);
             var isEmptied = Serves(before, node) && !Serves(after, node);
             if (endsMaintenance || (!Serves(before, node) && Serves(after, node))
-                || (isEmptied && InPeoplesHands(after, node).Any()))
+                || (isEmptied && Unmanaged(after, node).Any()))
             {
                 scopes.Add(All with { Node = node });
             }
@@ -69,7 +69,7 @@ internal static class Refreshes
     }
 
     /// <summary>The resources that a person may have started on a node, or moved to it, unnoticed.</summary>
-    public static IEnumerable<Object> InPeoplesHands(ClusterSnapshot snapshot, string node)
+    public static IEnumerable<Object> Unmanaged(ClusterSnapshot snapshot, string node)
     {
         var movable = snapshot.Members.Keys.Where(snapshot.HasOwnMaintenance).SelectMany(snapshot.Resources.NotableOn)
             .Select(pair => InstanceNames.ResourceOf(pair.Key.Resource)).ToHashSet();

@@ -30,7 +30,13 @@ internal static class PoolCatalogue
     public static Agent Volume { get; } = new Agent
     {
         Name = "drbd:volume",
-        Traits = new AgentTraits { FixedName = true, FixedParameters = { "pool" } },
+        Traits = new AgentTraits
+        {
+            FixedName = true,
+            FixedParameters = { "pool" },
+            NeedsNotifications = true,
+            ReportsCopies = true,
+        },
         Summary = "A replicated disk in a pool, which appears as /dev/microkernel/NAME.",
         Description = "A clone that runs with its pool. The first start allocates the space, a DRBD minor and a port. "
             + "Stopping or deleting the resource keeps the data.",

@@ -60,6 +60,7 @@ internal static class FenceAgentTraits
         Programs("null manual", traits => traits.HasNoTarget = traits.RefusesTrust = true);
         Programs("heuristics_ping heuristics_*", traits => traits.HasNoTarget = true);
         Programs("scsi mpath", traits => traits.NeedsUnfencing = true);
+        Programs("brocade cisco_mds compute ifmib sanbox2", traits => traits.OnlyIsolates = true);
         Programs("kdump", traits => traits.FailsWithHost = true);
         Programs("legacy", traits => traits.PluginParameter = "plugin");
         // The agents of Dell's controllers also serve its blade enclosures, whose slots are plugs.

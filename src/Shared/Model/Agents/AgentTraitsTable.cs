@@ -30,7 +30,10 @@ public sealed class AgentTraitsTable(IReadOnlyDictionary<string, AgentTraitsInfo
             ? Copy[pattern].Value
             : None);
 
-    /// <summary>The same of a fence agent, by the name that a FenceDevice has for it.</summary>
+    /// <summary>Tells whether an agent has a trait that drivers of earlier versions did not declare.</summary>
+    public bool Has(string agent, Func<AgentTraitsInfo, bool> trait) => trait(Of(agent)) || trait(Shipped.Of(agent));
+
+    /// <summary>Returns the traits of a fence agent, by the name that a FenceDevice has for it.</summary>
     public AgentTraitsInfo OfFenceAgent(string agent) => Of(FencePrefix + agent);
 
     private static Dictionary<string, Lazy<AgentTraitsInfo>> ReadCopy()

@@ -8,8 +8,6 @@ public static class StatusQueries
     /// <summary>Up to this many nodes, all of them vote.</summary>
     private const int AllVoteMax = 5;
 
-    private const string VolumeAgent = "drbd:volume";
-
     /// <summary>Returns what the status says of a resource, or of each member of a group.</summary>
     public static IEnumerable<ResourceStatus> Of(this GetStatusResponse status, IEnumerable<string> names)
     {
@@ -25,20 +23,6 @@ public static class StatusQueries
     /// <summary>Tells whether only some of the nodes vote.</summary>
     public static bool HasChosenVoters(this GetStatusResponse status) =>
         status.Nodes.Count > Math.Max(AllVoteMax, status.Voters) && status.Nodes.Any(node => node.Voter);
-
-    /// <summary>Tells whether a resource is a volume whose copies are on their way to being complete.</summary>
-    public static bool IsFilling(this GetStatusResponse status, ResourceStatus resource) =>
-        resource is { Agent: VolumeAgent, Failures: [] }
-        && status.Nodes.Any(node => resource.Nodes.Contains(node.Name)
-            && node.Volumes.GetValueOrDefault(resource.Name) is not { Complete: true })
-        && !status.Problems.Any(one => one.Code == "MK-VOLUME-INCOMPLETE" && one.About.Name == resource.Name);
-
-    /// <summary>Describes a volume among some resources that lacks a complete copy; null if none does.</summary>
-    public static string? MissingCopy(this GetStatusResponse status, IEnumerable<string> names) => (
-        from volume in status.Of(names)
-        where volume.Agent == VolumeAgent && status.Nodes.Count(node => node.State == NodeState.Online
-            && node.Volumes.GetValueOrDefault(volume.Name) is { Complete: true }) < 2
-        select $"{volume.Name} is not complete on both hosts").FirstOrDefault();
 
     /// <summary>Why the next node should not be touched; null when nothing stands against it.</summary>
     public static string? Unrest(this GetStatusResponse status)
