@@ -20,5 +20,8 @@ public static class Mistakes
 
     private static MistakeException Of(
         RecipeMistakeKind kind, string field, string message, string remedy = "", params string[] details) =>
-        new(new() { Kind = kind, Field = field, Message = message, Remedy = remedy, Details = { details } });
+        new(new() { Kind = kind, Field = field, Message = Shorten(message), Remedy = remedy, Details = { details } });
+
+    /// <summary>The refused value is in the middle, and what was expected at the end.</summary>
+    private static string Shorten(string text) => text.Length <= 1000 ? text : $"{text[..500]} ... {text[^500..]}";
 }

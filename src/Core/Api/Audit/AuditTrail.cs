@@ -43,7 +43,7 @@ internal sealed partial class AuditTrail(
             Origin = caller.Origin,
             Node = self.Node,
             Action = context.Method,
-            Target = target,
+            Target = Cut(target),
             Detail = Cut(detail),
             Outcome = nameof(StatusCode.OK),
         };
@@ -58,7 +58,7 @@ internal sealed partial class AuditTrail(
         Origin = "local",
         Node = self.Node,
         Action = action,
-        Target = target,
+        Target = Cut(target),
         Detail = Cut(detail),
         Outcome = succeeded ? nameof(StatusCode.OK) : nameof(StatusCode.Aborted),
     };

@@ -12,7 +12,7 @@ namespace Microkernel.Api.Jobs;
 /// <summary>Keeps the jobs in the store. Their steps are taken by the jobs sidecar.</summary>
 internal sealed class JobServiceImpl(
     ClusterTracker tracker, StateWriter writer, StoreHistory history, IQuorum quorum, EventRecorder events,
-    TimeProvider time) : JobService.JobServiceBase
+    SecretVault vault, TimeProvider time) : JobService.JobServiceBase
 {
     private const int EndedMax = 20;
 
@@ -56,7 +56,7 @@ internal sealed class JobServiceImpl(
         var snapshot = await ReadAsync(context.CancellationToken);
         return new ListJobsResponse
         {
-            Jobs = { StoredJobs.Of(snapshot).Select(job => JobPolicy.ShownTo(Caller.Of(context), job)) },
+            Jobs = { StoredJobs.Of(snapshot).Select(job => JobPolicy.ShownTo(Caller.Of(context), vault.Open(job))) },
             Runner = StoredJobs.Runner(snapshot) ?? "",
         };
     }
@@ -119,8 +119,8 @@ internal sealed class JobServiceImpl(
     private static bool HasChanged(ClusterSnapshot now, Job job) =>
         now.RowsOf(ApiTables.Jobs).RevisionOf($"{job.Id}") != job.Revision || now.History.Id != job.History;
 
-    private static Job Find(ClusterSnapshot snapshot, uint id) =>
-        StoredJobs.Of(snapshot).Find(job => job.Id == id) ?? throw CallErrors.NotFound($"there is no job {id}");
+    private Job Find(ClusterSnapshot snapshot, uint id) => vault.Open(
+        StoredJobs.Of(snapshot).Find(job => job.Id == id) ?? throw CallErrors.NotFound($"there is no job {id}"));
 
     /// <summary>Until the leader has named the new history, the jobs of a backup would seem to be running.</summary>
     private async Task<ClusterSnapshot> ReadAsync(CancellationToken ct)
@@ -153,7 +153,7 @@ internal sealed class JobServiceImpl(
     {
         var hasEnded = job.State != JobState.Running;
         write.IfUnchanged(ApiTables.Jobs, $"{job.Id}", read)
-            .Put(ApiTables.Jobs, $"{job.Id}", hasEnded ? JobPolicy.WithoutArguments(job) : job);
+            .Put(ApiTables.Jobs, $"{job.Id}", hasEnded ? JobPolicy.WithoutArguments(job) : vault.Seal(job, read));
         var isWritten = await writer.CommitAndWaitAsync(write, ct) is not null;
         if (isWritten && hasEnded)
         {

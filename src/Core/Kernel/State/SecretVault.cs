@@ -130,11 +130,11 @@ internal sealed class SecretVault(DataKeyRing keys)
     private bool IsCurrent(string value) =>
         !keys.CanSeal || (Decode(value) is { } bytes && DataKeyRing.KeyOf(bytes) == keys.NewestId);
 
-    private string Seal(string name, string key, string value) => keys.CanSeal
+    public string Seal(string name, string key, string value) => keys.CanSeal
         ? StoredSecret.Head + Convert.ToBase64String(keys.Seal(Encoding.UTF8.GetBytes(value), Purpose(name, key)))
         : value;
 
-    private string Open(string name, string key, string value)
+    public string Open(string name, string key, string value)
     {
         if (Decode(value) is not { } bytes)
         {

@@ -1,0 +1,43 @@
+using Google.Protobuf;
+using Grpc.Core;
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+
+namespace Microkernel.Api.Jobs;
+
+/// <summary>Encrypts a running patch's commands like a Secret, as the store's history goes into backups.</summary>
+internal static class SealedPatches
+{
+    /// <summary>No Secret can have this name.</summary>
+    private const string Name = "(job)";
+
+    /// <summary>A patch may be the upgrade itself, and an earlier core must be able to continue it.</summary>
+    public static Job Seal(this SecretVault vault, Job job, ClusterSnapshot snapshot)
+    {
+        if (job.Spec.Patch is not { } patch || snapshot.Reports.Values.DistinctBy(one => one.Version).Count() > 1)
+        {
+            return job;
+        }
+
+        var clear = patch.ToByteString().ToBase64();
+        var text = vault.Seal(Name, $"{job.Id}", clear);
+        var stored = new PatchJob { Command = { text }, Nodes = { patch.Nodes }, RebootCommand = "false" };
+        return text == clear ? job : new Job(job) { Spec = { Patch = stored } };
+    }
+
+    public static Job Open(this SecretVault vault, Job job)
+    {
+        try
+        {
+            return job.Spec.Patch?.Command is [var text] && vault.Open(Name, $"{job.Id}", text) is var clear
+                && clear != text
+                ? new Job(job) { Spec = { Patch = PatchJob.Parser.ParseFrom(ByteString.FromBase64(clear)) } }
+                : job;
+        }
+        catch (RpcException)
+        {
+            // Its key is gone. The job can still be listed and cancelled, and fails at its next command.
+            return job;
+        }
+    }
+}
