@@ -22,6 +22,11 @@ internal static class CutOverRule
             + "Finish with 'mkctl migrate take-over'");
     }
 
+    /// <summary>The 'migrate check' of 0.2.0 tries a whole imported cluster, and knows no force.</summary>
+    public static bool IsTrialOfImport(V1.ApplyRequest request, ClusterSnapshot now) =>
+        request.DryRun && RivalPacemaker.IsExpected(now.OfKind(Kind.Cluster))
+        && request.Objects.Any(one => one.Cluster is not null) && request.Objects.Any(one => one.Resource is not null);
+
     private static IEnumerable<string> Harms(ClusterSnapshot before, ClusterSnapshot after)
     {
         if (!RivalPacemaker.IsExpected(after.OfKind(Kind.Cluster)))

@@ -8,6 +8,7 @@ using Microkernel.Api.Planning;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Agents;
 using Microkernel.Model.Validation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Store;
@@ -172,6 +173,8 @@ internal sealed class ObjectWriter(
                 throw CallErrors.NotFound($"{kind.Name} '{reference.Name}' is not declared");
             }
         }
+        var orders = snapshot.OfKind(Object.SpecOneofCase.Order);
+        after.RemoveRange(HostCheck.OrdersDeletedWith(references, orders).Select(ObjectCodec.Key));
         var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
         if (problems.Count > 0)
         {

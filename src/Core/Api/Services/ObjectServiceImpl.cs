@@ -1,5 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Api.Admitting;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Drills;
@@ -30,6 +31,7 @@ internal sealed class ObjectServiceImpl(
 
         ResourceScope.Of(Caller.Of(context), tracker.Current)?.Confine(request);
         RequestLimits.Check(request);
+        request.Force |= CutOverRule.IsTrialOfImport(request, tracker.Current);
         if (corrections.Takes(request))
         {
             var kept = await corrections.KeepAsync(request, trail.Begin(context, "", ""), context.CancellationToken);
