@@ -74,17 +74,35 @@ internal sealed class IdentityServiceImpl(
 
     public override async Task<RemoveNodeResponse> RemoveNode(RemoveNodeRequest request, ServerCallContext context)
     {
+        var asked = quorum.Leader;
         try
         {
             return await OnLeaderAsync(
                 () => removals.RemoveAsync(request, context.CancellationToken),
                 (leader, options) => leader.RemoveNodeAsync(request, options), context);
         }
-        catch (RpcException e) when (
-            e.StatusCode == StatusCode.Unauthenticated && request.Node == self.Node && removals.HasBegun(self.Node))
+        catch (RpcException) when (request.Node == self.Node && asked.Length > 0 && asked != self.Node)
         {
             // The write that completes a removal revokes this node's certificate, which can cut off the answer.
-            return new RemoveNodeResponse();
+            if (await IsRevokedAtAsync(asked, context.CancellationToken))
+            {
+                return new RemoveNodeResponse();
+            }
+
+            throw;
+        }
+    }
+
+    private async Task<bool> IsRevokedAtAsync(string node, CancellationToken ct)
+    {
+        try
+        {
+            await new IdentityService.IdentityServiceClient(nodes.To(node)).GetCallerAsync(new(), null, null, ct);
+            return false;
+        }
+        catch (RpcException e)
+        {
+            return e.StatusCode == StatusCode.Unauthenticated;
         }
     }
 

@@ -45,13 +45,6 @@ internal sealed class RemovalRequests(
         return admission.AdmitAsync(snapshot, [Tables.Removals.Put(node, record)], request.Force, ct);
     }
 
-    /// <summary>Whether the node has been drained, and the leader has started to take it out.</summary>
-    public bool HasBegun(string node)
-    {
-        var (record, _) = tracker.Current.Removals.GetValueOrDefault(node);
-        return record is { Begun: true };
-    }
-
     /// <summary>Removes a node only if it runs nothing. The request keeps a start away meanwhile.</summary>
     public Task RemoveIdleAsync(string node, CancellationToken ct)
     {
