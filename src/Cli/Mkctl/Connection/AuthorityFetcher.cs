@@ -46,7 +46,7 @@ internal static class AuthorityFetcher
         }
 
         throw new CommandFailure(
-            ExitCodes.Unreachable, "None of the token's servers has the certificate that the token names.",
+            ExitCodes.Unreachable, "The token's cluster was reached at none of its addresses.",
             "Check that a core runs there and that this host reaches it, then try again.", problems);
     }
 

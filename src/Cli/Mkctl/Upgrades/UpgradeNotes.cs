@@ -12,6 +12,8 @@ internal static class UpgradeNotes
     private const string DifferingCopy =
         "A copy that a comparison finds to differ no longer takes over, unless you set on-mismatch=take-over.";
 
+    private const string PanicOnErrors = "From its next mount, a host with an I/O error on GFS2 panics and is fenced.";
+
     private const string TakingTurns = "Two nodes without an arbiter now take turns at fencing, and need no delay. "
         + "If the host whose turn is first hangs, it is fenced after at least 23 s.";
 
@@ -27,9 +29,11 @@ internal static class UpgradeNotes
             return [];
         }
 
+        var cloned = objects.Where(one => one.Group?.Clone_ is not null).SelectMany(one => one.Group.Members).ToList();
         var notes =
             from item in objects
             from note in NotesOn(item)
+            where note != PanicOnErrors || item.Resource.Clone_ is not null || cloned.Contains(item.Name())
             group item.Title() by note into concerned
             select $"{string.Join(", ", concerned)}: {concerned.Key}";
         return oldest is not null && oldest < Previous
@@ -117,8 +121,7 @@ internal static class UpgradeNotes
             ["The status now warns of fencing=dont-care.", DifferingCopy],
         "drbd:resource" or "drbd:volume" => [DifferingCopy],
         "md:array" => ["systemd no longer forces a shutdown after 30 minutes, so that a resync can finish."],
-        "ocf:heartbeat:Filesystem" when GetsPanicOnErrors(resource) =>
-            ["From its next mount, a host with an I/O error on GFS2 panics and is fenced."],
+        "ocf:heartbeat:Filesystem" when GetsPanicOnErrors(resource) => [PanicOnErrors],
         "ocf:heartbeat:anything" when IsOldCheck(resource) =>
         [
             "This check keeps a stale result while it is stopped. After the upgrade, delete the objects of its "

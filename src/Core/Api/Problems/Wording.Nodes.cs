@@ -7,7 +7,8 @@ namespace Microkernel.Api.Problems;
 internal static partial class Wording
 {
     public static Problem NodeUnclean(
-        string node, string reason, bool isHeld, bool isBeingFenced, uint failures, string failure) =>
+        string node, string reason, bool isHeld, bool isBeingFenced, uint failures, string failure,
+        bool hasDevice = true) =>
         ProblemKind.NodeUnclean.About("Node", node,
             $"{node} may still run anything: {reason}.{(isHeld ? " Maintenance holds its fencing back." : "")}"
             + $"{(failures > 0 ? $" Fencing failed {CountText.Times((int)failures)}: {failure}." : "")} "
@@ -16,8 +17,9 @@ internal static partial class Wording
                 : "Its resources are not recovered until it is fenced.")}",
             isBeingFenced && failures == 0
                 ? $"Wait for the fencing to end. If you know that it is off: mkctl fence confirm {node}."
+                : !hasDevice ? $"Switch it off by hand, and then say so: mkctl fence confirm {node}."
                 : $"If you know that it is off: mkctl fence confirm {node}. To try again: mkctl fence {node}.",
-            isBeingFenced && failures == 0 ? [Advice.ConfirmOff] : [Advice.Fence, Advice.ConfirmOff]);
+            (isBeingFenced && failures == 0) || !hasDevice ? [Advice.ConfirmOff] : [Advice.Fence, Advice.ConfirmOff]);
 
     public static Problem NodeLeft(string node, bool wasFenced = false) =>
         ProblemKind.NodeLeft.About("Node", node,

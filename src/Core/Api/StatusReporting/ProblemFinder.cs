@@ -37,6 +37,10 @@ internal static class ProblemFinder
         {
             problems.Add(Wording.NoLeader(status.Cluster));
         }
+        else if (status.Nodes.Count == 0)
+        {
+            problems.Add(new(Wording.NodeUnknown(status.Node, "it is still reading the store")) { Transient = true });
+        }
 
         if (status.Maintenance)
         {
@@ -143,7 +147,7 @@ internal static class ProblemFinder
         {
             var result = snapshot.FenceResults.GetValueOrDefault(node.Name) ?? new();
             problems.Add(Wording.NodeUnclean(node.Name, node.Reason, FencingHold.HoldsFencing(snapshot, node.Name),
-                node.Fencing, result.Failures, result.Reason));
+                node.Fencing, result.Failures, result.Reason, result.Failures == 0 || HasDevice(node.Name, snapshot)));
         }
         else if (node is { State: NodeState.Online, Fencing: true } && status.Quorate)
         {
@@ -216,6 +220,10 @@ internal static class ProblemFinder
             problems.Add(Wording.DriverUnreachable(node.Name, driver.Name, driver.Reason));
         }
     }
+
+    /// <summary>A watchdog that has proved nothing proves no more at a second try.</summary>
+    private static bool HasDevice(string node, ClusterSnapshot snapshot) => FencingLevels.StepsOf(snapshot, node)
+        .Any(step => snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice.Agent != "watchdog");
 
     private static bool WasFencedInItsLeave(string node, ClusterSnapshot snapshot) =>
         snapshot.FenceResults.GetValueOrDefault(node) is { Proof.WasOff: false }

@@ -294,12 +294,16 @@ internal sealed class StatusBuilder(
     private static FenceDeviceStatus DeviceOf(ClusterSnapshot snapshot, Object device)
     {
         var check = snapshot.DeviceChecks.GetValueOrDefault(device.Metadata.Name);
+        var isOutdated = check is { Reason.Length: > 0 }
+            && snapshot.DeviceChecks.RevisionOf(device.Metadata.Name) < device.Metadata.Revision;
         return new FenceDeviceStatus
         {
             Name = device.Metadata.Name,
             Agent = device.FenceDevice.Agent,
             LastAnswer = check?.LastAnswer,
-            Reason = check?.Reason ?? "not checked yet",
+            Reason = isOutdated
+                ? $"not checked since it was changed; before that: {check!.Reason}"
+                : check?.Reason ?? "not checked yet",
             Took = check?.Took,
         };
     }

@@ -8,6 +8,8 @@ namespace Microkernel.Drivers.Drbd.Pools;
 /// <summary>This host's half of a pool: a volume group. Each change is published as an attribute.</summary>
 internal sealed class LocalPool(string name, IStatePublisher state)
 {
+    public const string RemoveDuplicate = "remove the disk that was replaced";
+
     /// <summary>Space that was found free must still be so when it is taken.</summary>
     private static readonly SemaphoreSlim Turn = new(1);
 
@@ -26,7 +28,7 @@ internal sealed class LocalPool(string name, IStatePublisher state)
         {
             var disks = await Lvm.ListAsync("pvs", "pv_name", Group, deadline);
             var names = string.Join(" and ", disks.Split('\n', StringSplitOptions.TrimEntries));
-            throw new ResourceActionException($"{names} each have a group {Group}: remove the disk that was replaced");
+            throw new ResourceActionException($"{names} each have a group {Group}: {RemoveDuplicate}");
         }
 
         var contents = group.Length == 0

@@ -121,7 +121,9 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
 
         return new ResourceProblem(
             "MK-POOL-DISK", $"The pool {name} cannot be read: {trouble}.",
-            $"If the disk has failed, install an empty one and run: mkctl pool replace {name} {operation.Node}=DISK")
+            trouble.EndsWith(LocalPool.RemoveDuplicate, StringComparison.Ordinal)
+                ? "Take the disk that was replaced out of the host. The pool then continues by itself."
+                : $"If the disk has failed, install an empty one and run: mkctl pool replace {name} {operation.Node}=DISK")
         { IsCritical = true };
     }
 

@@ -29,9 +29,11 @@ internal sealed class VolumeListCommand : ClusterCommand
             let declared = storage.VolumesIn(pool.Name).Select(volume => volume.Name()).ToList()
             from name in declared.Union(pool.Stored).Order(StringComparer.Ordinal)
             let users = Storage.CopiesOf(storage.Status, name).Where(copy => copy.IsInUse).Select(copy => copy.Node)
+            // A growth is allocated before the volume can use it.
+            let usable = Storage.CopiesOf(storage.Status, name).Find(copy => copy.IsComplete)?.SizeMiB
             select new object?[]
             {
-                name, pool.Name, pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(name)),
+                name, pool.Name, usable ?? pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(name)),
                 users.Any() ? string.Join(',', users) : null,
                 declared.Contains(name) ? StateOf(storage.Status, name) : "deleted, data kept",
             };
