@@ -101,7 +101,7 @@ def apply_command(module):
 
 
 def preview(module, options):
-    """Returns the result of the task, as far as the cluster can tell without a change, and its warnings."""
+    """Returns the result of the task, as far as the cluster can tell without a change, its warnings, and what stays disabled."""
     answer = mkctl.ask(module, [*apply_command(module), "--dry-run", *options])
     changes = changes_of(answer)
     result = {"changed": bool(changes), "changes": changes, "restarts": [], "plan": []}
@@ -111,12 +111,15 @@ def preview(module, options):
         if module._diff:
             steps = "".join(f"  {line}\n" for line in result["plan"] or ["no resource is stopped or started"])
             result["diff"] = {"prepared": f"{mkctl.run(module, ['diff', *options])[0]}Then:\n{steps}"}
-    return result, answer["warnings"]
+    costs = answer.get("assessment") or {}
+    forced = [f"forced: {risk}" for risk in costs.get("acceptedRisks", [])]
+    held = [one["object"]["name"] for one in answer["results"] if one.get("staysDisabled")]
+    return result, answer["warnings"] + costs.get("warnings", []) + forced, held
 
 
 def apply(module, folder):
     options = write_manifests(module, folder)
-    result, warnings = preview(module, options)
+    result, warnings, held = preview(module, options)
     for warning in warnings:
         module.warn(warning)
     # It waits without a change too: a service that the last run could not start must fail this one as well.
@@ -124,6 +127,8 @@ def apply(module, folder):
         waiting = ["--wait", "--timeout", f"{module.params['timeout']}s"] if module.params["wait"] else []
         changes = changes_of(mkctl.ask(module, [*apply_command(module), *waiting, *options]))
         result.update(changed=bool(changes), changes=changes)
+    if held:
+        module.fail_json(msg=f"A command has disabled {', '.join(held)}: run 'mkctl enable', or give targetRole a value.", **result)
     return result
 
 

@@ -92,7 +92,7 @@ async function check(
   try {
     const [answer, known] = await Promise.all([dryRun(objects, call), old]);
     const own = new Set(objects.map(titleOf));
-    const plan = await operations.getPlan({ objects: [...objects] }, call).then(
+    const plan = await operations.getPlan({ objects: [...objects], assess: true, force: true }, call).then(
       (value) => ({ value }),
       (error) => ({ failure: wordsFor(error) }),
     );

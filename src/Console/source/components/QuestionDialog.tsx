@@ -19,9 +19,11 @@ function Dialog({ action }: { action: Action }) {
   const [typed, setTyped] = useState("");
   const [doing, setDoing] = useState(false);
   const [failure, setFailure] = useState("");
-  const plan = useAnswer(suppose ? `plan ${answer}` : "", (call) => operations.getPlan(suppose!(answer), call));
+  const plan = useAnswer(suppose ? `plan ${answer}` : "", (call) => operations.getPlan({ ...suppose!(answer), assess: true }, call));
   // Nobody says yes before the losses are shown; but fencing must not wait for a leader that is slow.
   const isAsking = Boolean(suppose && !plan.value && !plan.failure && !wanted);
+  // The cluster would keep such a request pending, or refuse it. A fencing is always worth the try.
+  const isBlocked = !wanted && Boolean(plan.value?.obstacles.length);
   useLayoutEffect(() => dialog.current?.showModal(), []);
 
   async function act(event: Event) {
@@ -103,7 +105,7 @@ function Dialog({ action }: { action: Action }) {
           <button type="button" onClick={() => dialog.current?.close()}>
             {doing ? "Close" : "Cancel"}
           </button>
-          <button type="submit" class={wanted ? "danger" : "main"} disabled={doing || isAsking || typed !== wanted}>
+          <button type="submit" class={wanted ? "danger" : "main"} disabled={doing || isAsking || isBlocked || typed !== wanted}>
             {doing ? "Doing it …" : action.label}
           </button>
         </div>

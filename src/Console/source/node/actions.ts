@@ -13,6 +13,11 @@ import { some } from "../components/words";
 
 const calls = OperationService.method;
 
+// A dialog previews the very request that it sends.
+const fencing = (node: string) => ({ node, reason: "asked for in the console" });
+const leaving = (node: string) => ({ node, leave: true, force: false });
+const removal = (node: string) => ({ node, withReferences: true });
+
 export const runsOn = (node: string) => resources.value.filter((one) => one.nodes.includes(node)).map((one) => one.name);
 
 /** Says so where too few votes would be left without some nodes. One of two continues alone. */
@@ -39,11 +44,11 @@ export const fence = (node: string): Action => ({
     ],
     dangers: quorumDangers([node]),
     stops: runsOn(node),
-    suppose: () => ({ lostNodes: [node] }),
+    suppose: () => ({ lostNodes: [node], checked: { case: "checkedFence", value: fencing(node) } }),
     typed: node,
   },
   run: async () => {
-    const { device } = await operations.fence({ node, reason: "asked for in the console" }, patient);
+    const { device } = await operations.fence(fencing(node), patient);
     return `${node} is fenced: ${device} verified that it is off.`;
   },
 });
@@ -109,14 +114,14 @@ const leave = (node: string): Action => ({
   question: {
     title: `Take ${node} out of service?`,
     text: [
-      `The resources on ${node} move away. It then goes offline, and can be switched off without being fenced.`,
+      `${node} hands its resources over or stops them, as shown below. It then goes offline, and can be switched off without being fenced.`,
       "Wait until it is shown as out of service before you switch it off.",
     ],
     dangers: quorumDangers([node]),
-    suppose: () => ({ standbyNodes: [node] }),
+    suppose: () => ({ checked: { case: "checkedLeave", value: leaving(node) } }),
   },
   run: async () => {
-    await operations.setLeave({ node, leave: true, force: false });
+    await operations.setLeave(leaving(node));
     return `${node} leaves; it may be switched off once it is out of service.`;
   },
 });
@@ -160,11 +165,11 @@ export function removeNode(node: string): Action {
         `The resources on ${node} move away. It then loses its vote and its certificates, and can only join again as a new node.`,
         ...(others.length > 0 ? [`Deleted with it: ${others.join(", ")}.`] : []),
       ],
-      suppose: () => ({ standbyNodes: [node] }),
+      suppose: () => ({ standbyNodes: [node], checked: { case: "checkedRemoval", value: removal(node) } }),
       typed: node,
     },
     run: async () => {
-      await identity.removeNode({ node, withReferences: true }, patient);
+      await identity.removeNode(removal(node), patient);
       go("nodes");
       return `${node} is no longer part of the cluster.`;
     },

@@ -11,9 +11,10 @@ const unfoldedMax = 8;
 export function Consequences({ plan: { value, failure } }: { plan: Answer<GetPlanResponse> }) {
   if (failure) return <p class="banner bad">The consequences are not known. {failure}</p>;
   if (!value) return <p class="faint">Asking the cluster what would happen …</p>;
-  const { losses, steps, remarks } = summaryOf(value, resources.value);
+  const { obstacles, losses, steps, remarks } = summaryOf(value, resources.value);
   return (
     <>
+      <Obstacles obstacles={obstacles} />
       <Losses losses={losses} />
       {losses.length + steps.length === 0 && <p>Nothing is started, stopped or moved.</p>}
       {steps.length > 0 && (
@@ -29,6 +30,14 @@ export function Consequences({ plan: { value, failure } }: { plan: Answer<GetPla
     </>
   );
 }
+
+export const Obstacles = ({ obstacles }: { obstacles: readonly string[] }) =>
+  obstacles.length === 0 ? null : (
+    <div class="banner bad losses obstacles">
+      <strong>This is not possible now</strong>
+      <Lines lines={obstacles.map((one) => one.replace(/, or use --force$/, ", or force it with mkctl"))} />
+    </div>
+  );
 
 export const Losses = ({ losses }: { losses: readonly string[] }) =>
   losses.length === 0 ? null : (

@@ -9,7 +9,7 @@ import type { Action } from "../components/question";
 import { naturally } from "../components/words";
 import { move } from "../resource/actions";
 import { wholeOf } from "../resource/whole";
-import { Losses, Remarks } from "./Consequences";
+import { Losses, Obstacles, Remarks } from "./Consequences";
 import { PlanPicture } from "./PlanPicture";
 import { resourceOf, summaryOf, type Supposition } from "./summary";
 
@@ -56,10 +56,11 @@ export function WhatIfPage() {
       ) : (
         <Answered answer={answer}>
           {(plan) => {
-            const { losses, remarks } = summaryOf(plan, resources.value);
+            const { obstacles, losses, remarks } = summaryOf(plan, resources.value);
             return (
               <>
-                <Losses losses={losses} />
+                <Obstacles obstacles={obstacles} />
+<Losses losses={losses} />
                 <Panel title="Steps" offers={deeds(what, subject)}>
                   {plan.actions.length === 0 ? <p>The cluster would do nothing.</p> : <PlanPicture actions={plan.actions} />}
                   <Remarks remarks={remarks} />

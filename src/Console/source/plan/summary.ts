@@ -1,5 +1,6 @@
 // A plan in sentences: what an operator wants to know before they say yes.
 import type { MessageInitShape } from "@bufbuild/protobuf";
+import { ImpactEffect } from "../../generated/microkernel/v1/impact_pb.js";
 import type { GetPlanRequestSchema, GetPlanResponse, PlannedAction, PlanNotice } from "../../generated/microkernel/v1/operation_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { naturally } from "../components/words";
@@ -7,6 +8,8 @@ import { naturally } from "../components/words";
 export type Supposition = MessageInitShape<typeof GetPlanRequestSchema>;
 
 export interface Summary {
+  /** Why the cluster would refuse it, or could not carry it out. */
+  obstacles: string[];
   /** What would not run, or not be done, afterwards. */
   losses: string[];
   /** What else would happen to each node and resource. */
@@ -19,7 +22,7 @@ export interface Summary {
 export const resourceOf = (instance: string) => instance.split(":")[0]!;
 
 /** Says what a plan means for resources that stand so now. */
-export function summaryOf({ actions, notices }: GetPlanResponse, now: readonly ResourceStatus[]): Summary {
+export function summaryOf({ actions, notices, obstacles, assessment }: GetPlanResponse, now: readonly ResourceStatus[]): Summary {
   const byName = new Map(now.map((one) => [one.name, one]));
   const isOld = ({ code, resource }: PlanNotice) => {
     const known = byName.get(resourceOf(resource));
@@ -27,23 +30,21 @@ export function summaryOf({ actions, notices }: GetPlanResponse, now: readonly R
   };
   const blocked = notices.filter((notice) => (notice.blocked && !isOld(notice)) || notice.code === "cannot-take-over");
   const fenced = actions.filter(({ operation }) => operation === "fence").map(({ node }) => node);
-  const losses = blocked.map(({ message }) => message);
+  const losses = blocked.map(({ message }) => message).filter((message) => !obstacles.includes(message));
+  const hit = new Set(assessment?.impacts.filter(({ effect }) => effect !== ImpactEffect.CANNOT_LEAVE).map(({ resource }) => resource));
   const steps: string[] = [];
   for (const [name, own] of Map.groupBy(
     actions.filter(({ resource }) => resource),
     ({ resource }) => resourceOf(resource),
   )) {
     const words = resourceWords(own);
-    const has = (...operations: string[]) => own.some(({ operation }) => operations.includes(operation));
-    const left = [...fenced, ...own.filter(({ operation }) => operation === "stop").map(({ node }) => node)];
-    const stays = byName.get(name)?.nodes.some((node) => !left.includes(node));
-    const isLoss = (has("stop") && !has("start", "migrate_to") && !stays) || (has("demote") && !has("promote"));
-    if (words) (isLoss && !blocked.some(({ resource }) => resourceOf(resource) === name) ? losses : steps).push(`${name} ${words}`);
+    if (words) (hit.has(name) && !blocked.some(({ resource }) => resourceOf(resource) === name) ? losses : steps).push(`${name} ${words}`);
   }
   return {
+    obstacles,
     losses: losses.sort(naturally),
     steps: [...fenced.map((node) => `${node} is fenced`), ...steps.sort(naturally)],
-    remarks: notices.filter((notice) => !blocked.includes(notice)).map(({ message }) => message),
+    remarks: notices.filter((notice) => !blocked.includes(notice) && notice.code !== "refused").map(({ message }) => message),
   };
 }
 
