@@ -154,6 +154,14 @@ internal sealed partial class SupervisedDriver(
             var result = await swapper.SwapAsync(
                 Manifest.Name, new SwapTarget(null, wanted), Manifest, onlyNewer: true, null, ct);
             Problem = result.Swapped ? "" : $"{wanted.Path} was not swapped in: {result.Reason}";
+            if (result.Disagrees)
+            {
+                inCharge.Refuse(wanted);
+            }
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            LogProblem(logger, Manifest.Name, e.Message);
         }
         catch (RpcException e)
         {

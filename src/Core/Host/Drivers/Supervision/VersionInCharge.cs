@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -12,9 +13,21 @@ internal sealed class VersionInCharge(string file)
     public DriverProgram? Tried => _record?.Tried;
 
     /// <summary>Records the program that acts, once no swap is under way.</summary>
-    public void Remember(DriverProgram acting, DriverProgram? tried)
+    /// <remarks>An operator who swaps a refused program in overrules the refusal.</remarks>
+    public void Remember(DriverProgram acting, DriverProgram? tried) =>
+        Write(new(acting.Path, tried, acting == tried ? null : _record?.Refused));
+
+    /// <summary>Records a program that has misjudged resources, and may have replaced the acting file.</summary>
+    public void Refuse(DriverProgram program) => Write(new(_record?.Acting ?? "", program, DigestOf(program)));
+
+    private static string DigestOf(DriverProgram program)
     {
-        var record = new VersionRecord(acting.Path, tried);
+        using var content = File.OpenRead(program.Path);
+        return Convert.ToHexStringLower(SHA256.HashData(content));
+    }
+
+    private void Write(VersionRecord record)
+    {
         if (record == _record)
         {
             return;
@@ -38,7 +51,12 @@ internal sealed class VersionInCharge(string file)
     {
         var version = DriverProgram.Versions(manifest)
             .FirstOrDefault(one => DriverProgram.PathOf(manifest, one) == _record?.Acting);
-        return version is null ? DriverProgram.Newest(manifest) : DriverProgram.OfVersion(manifest, version);
+        var program = version is null ? DriverProgram.Newest(manifest) : DriverProgram.OfVersion(manifest, version);
+        _record = File.Exists(file) ? _record : null;
+        return _record?.Refused is { } refused && refused == DigestOf(program)
+            ? throw new FileNotFoundException(
+                $"{program.Path} has misjudged running resources: install another version, or delete {file} to use it")
+            : program;
     }
 
     private static VersionRecord? Read(string file)
@@ -54,7 +72,7 @@ internal sealed class VersionInCharge(string file)
     }
 }
 
-internal sealed record VersionRecord(string Acting, DriverProgram? Tried);
+internal sealed record VersionRecord(string Acting, DriverProgram? Tried, string? Refused = null);
 
 [JsonSerializable(typeof(VersionRecord))]
 internal sealed partial class VersionRecordJson : JsonSerializerContext;

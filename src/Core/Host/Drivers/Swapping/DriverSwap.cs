@@ -19,6 +19,7 @@ internal sealed partial class DriverSwap(
     IHeartbeatHandover heartbeat, SwapOptions options, TimeProvider time, ILogger logger)
 {
     private readonly List<SwapStep> _steps = [];
+    private bool _disagrees;
     private bool _drained;
     private bool _activated;
     private bool _handingOver;
@@ -59,7 +60,7 @@ internal sealed partial class DriverSwap(
             var reason = Reason(e);
             await GoBackAsync();
             LogRolledBack(logger, old.Name, successor.InstanceName, reason);
-            return new SwapResult(false, reason, _steps);
+            return new SwapResult(false, reason, _steps) { Disagrees = _disagrees };
         }
         finally
         {
@@ -91,6 +92,7 @@ internal sealed partial class DriverSwap(
                 old, successor, doubtful, options.LookTimeout, time, ct);
             if (differences.Count > 0)
             {
+                _disagrees = true;
                 throw new SwapFailedException(
                     $"the two see {differences.Count} resources differently; the old one sees "
                         + $"{differences[0].Difference}");
