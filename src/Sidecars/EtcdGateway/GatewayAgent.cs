@@ -21,6 +21,7 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
     public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(new Agent
     {
         Name = Name,
+        Traits = new() { ElectsPrimary = true },
         Summary = "etcd's JSON API on 127.0.0.1, for one user and one prefix of the cluster's store",
         Parameters =
         {

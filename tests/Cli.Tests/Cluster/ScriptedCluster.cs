@@ -49,6 +49,9 @@ public sealed class ScriptedCluster : IAsyncDisposable
     /// <summary>Gets what was asked, in order.</summary>
     public ConcurrentQueue<IMessage> Requests { get; } = new();
 
+    /// <summary>Gets or sets what answers the requests that are not scripted.</summary>
+    public Func<IMessage, IMessage>? Otherwise { get; set; }
+
     /// <summary>Gets the events that are kept.</summary>
     public List<Event> Events { get; } = [];
 
@@ -82,7 +85,7 @@ public sealed class ScriptedCluster : IAsyncDisposable
         where T : IMessage
     {
         Requests.Enqueue(request);
-        return _answers.TryGetValue(request.GetType(), out var answer)
+        return (_answers.GetValueOrDefault(request.GetType()) ?? Otherwise) is { } answer
             ? Task.FromResult((T)answer(request))
             : throw new RpcException(
                 new Status(StatusCode.Unimplemented, $"{request.Descriptor.Name} is not scripted"));

@@ -54,6 +54,9 @@ internal sealed class ScriptedOperations(ScriptedCluster cluster) : OperationSer
     public override Task<CleanupResponse> Cleanup(CleanupRequest request, ServerCallContext context) =>
         cluster.ReplyAsync<CleanupResponse>(request);
 
+    public override Task<WaitResponse> Wait(WaitRequest request, ServerCallContext context) =>
+        cluster.ReplyAsync<WaitResponse>(request);
+
     public override Task<GetPlanResponse> GetPlan(GetPlanRequest request, ServerCallContext context) =>
         cluster.ReplyAsync<GetPlanResponse>(request);
 }

@@ -32,7 +32,7 @@ public class GitWorkflowTests
         await using var cluster = await DeclaredCluster.StartAsync(
             Web.Replace("spec: {", "spec: { targetRole: Stopped,", StringComparison.Ordinal));
 
-        var run = await RunAsync(cluster, Web, "diff --exit-code");
+        var run = await RunAsync(cluster.Server, Web, "diff --exit-code");
 
         Assert.Equal(ExitCodes.Different, run.ExitCode);
         Assert.Contains("Resource/web stays disabled", run.Error, StringComparison.Ordinal);
@@ -45,7 +45,7 @@ public class GitWorkflowTests
         var manifests = Web.Replace("parameters: { port: '80' }", "stickiness: 5", StringComparison.Ordinal)
             + "\n---\n{ kind: Group, metadata: { name: site, labels: { source: git } }, spec: { members: [web] } }";
 
-        var run = await RunAsync(cluster, manifests, "diff --prune -l source=git --exit-code");
+        var run = await RunAsync(cluster.Server, manifests, "diff --prune -l source=git --exit-code");
 
         Assert.Equal(
             """
@@ -70,7 +70,7 @@ public class GitWorkflowTests
     {
         await using var cluster = await DeclaredCluster.StartAsync(Declared);
 
-        var run = await RunAsync(cluster, manifests, "diff --exit-code");
+        var run = await RunAsync(cluster.Server, manifests, "diff --exit-code");
 
         Assert.Equal((ExitCodes.Ok, ""), (run.ExitCode, run.Output));
     }
@@ -83,7 +83,7 @@ public class GitWorkflowTests
         await using var cluster = await DeclaredCluster.StartAsync(Declared);
 
         var run = await RunAsync(
-            cluster, "{ kind: Secret, metadata: { name: db }, spec: { values: { password: hush } } }", command);
+            cluster.Server, "{ kind: Secret, metadata: { name: db }, spec: { values: { password: hush } } }", command);
 
         Assert.Contains(said, run.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("hush", run.Output + run.Error, StringComparison.Ordinal);
@@ -98,7 +98,7 @@ public class GitWorkflowTests
             new Status(StatusCode.PermissionDenied, "ci is viewer")));
 
         var run = await RunAsync(
-            cluster, "{ kind: Secret, metadata: { name: db }, spec: { values: { password: hush } } }", "diff");
+            cluster.Server, "{ kind: Secret, metadata: { name: db }, spec: { values: { password: hush } } }", "diff");
 
         Assert.Equal(ExitCodes.Ok, run.ExitCode);
         Assert.Contains("the values of Secret/db were not compared", run.Error, StringComparison.Ordinal);
@@ -109,7 +109,7 @@ public class GitWorkflowTests
     {
         await using var cluster = await DeclaredCluster.StartAsync(Declared);
 
-        var run = await RunAsync(cluster, Web, "plan --prune -l source=git");
+        var run = await RunAsync(cluster.Server, Web, "plan --prune -l source=git");
 
         var asked = cluster.Server.Requests.OfType<GetPlanRequest>().Single();
         Assert.Equal(("web", "old"), (asked.Objects.Single().Metadata.Name, asked.Deleted.Single().Name));
@@ -123,7 +123,7 @@ public class GitWorkflowTests
     {
         await using var cluster = await DeclaredCluster.StartAsync(Declared);
 
-        var run = await RunAsync(cluster, Web, $"apply --prune -l source=git{option}");
+        var run = await RunAsync(cluster.Server, Web, $"apply --prune -l source=git{option}");
 
         Assert.Contains(said, run.Output, StringComparison.Ordinal);
         Assert.Equal(
@@ -140,7 +140,7 @@ public class GitWorkflowTests
     {
         await using var cluster = await DeclaredCluster.StartAsync(Declared);
 
-        var run = await RunAsync(cluster, Web, command);
+        var run = await RunAsync(cluster.Server, Web, command);
 
         Assert.Contains(said, run.Error, StringComparison.Ordinal);
         Assert.Equal((exitCode, 0), (run.ExitCode, cluster.Applied.Count()));
@@ -152,45 +152,45 @@ public class GitWorkflowTests
         await using var cluster = await DeclaredCluster.StartAsync(Declared);
         cluster.Server.Answer<ApplyRequest>(_ => new ApplyResponse());
 
-        var run = await RunAsync(cluster, Web, "apply --prune -l source=git");
+        var run = await RunAsync(cluster.Server, Web, "apply --prune -l source=git");
 
         Assert.Equal(ExitCodes.Failed, run.ExitCode);
         Assert.Contains("Resource/old", run.Error, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("{ kind: Resource, metadata: { name: new }, spec: { agent: 'ocf:test:any' } }", "new", "b")]
+    [InlineData("{ kind: Resource, metadata: { name: new }, spec: { agent: 'model:plain' } }", "new", "n2")]
     [InlineData(
-        "{ kind: Resource, metadata: { name: mail }, spec: { agent: 'ocf:test:any', targetRole: Stopped } }", "mail",
+        "{ kind: Resource, metadata: { name: mail }, spec: { agent: 'model:plain', targetRole: Stopped } }", "mail",
         "")]
     [InlineData(
-        "{ kind: Location, metadata: { name: off }, spec: { resource: site, node: a, score: -INFINITY } }", "web", "b")]
+        "{ kind: Location, metadata: { name: off }, spec: { resource: site, node: n1, score: -INFINITY } }", "web", "n2")]
     [InlineData(
-        "{ kind: Resource, metadata: { name: new }, spec: { agent: 'ocf:test:any', managed: false } }", "new", "")]
+        "{ kind: Resource, metadata: { name: new }, spec: { agent: 'model:plain', managed: false } }", "new", "")]
     public async Task Wait_NothingInTheWay_EndsWhenItIsSo(string manifests, string resource, string places)
     {
         await using var cluster = await Office.AfterAsync();
 
-        var run = await RunAsync(cluster.Declared, manifests, "apply --wait");
+        var run = await RunAsync(cluster.Server, manifests, "apply --wait");
 
-        Assert.Equal((ExitCodes.Ok, places), (run.ExitCode, cluster.PlacesOf(resource)));
+        Assert.Equal((ExitCodes.Ok, places), (run.ExitCode, cluster.Hosts.PlacesOf(resource)));
     }
 
     [Fact]
     public async Task Wait_TheStartFails_EndsWithWhatTheAgentSaid()
     {
-        await using var cluster = await Office.AfterAsync("standby a");
-        cluster.Failing.Add("start new on b");
+        await using var cluster = await Office.AfterAsync("standby n1");
+        cluster.Hosts.Failing.Add("start new@n2");
 
         var run = await RunAsync(
-            cluster.Declared, "{ kind: Resource, metadata: { name: new }, spec: { agent: 'ocf:test:any' } }",
+            cluster.Server, "{ kind: Resource, metadata: { name: new }, spec: { agent: 'model:plain' } }",
             "apply --wait");
 
-        Assert.Contains("start of new failed on b: no such file", run.Error, StringComparison.Ordinal);
+        Assert.Contains("start of new failed on n2: no such file", run.Error, StringComparison.Ordinal);
         Assert.Equal(ExitCodes.Failed, run.ExitCode);
     }
 
-    private static Task<CommandRun> RunAsync(DeclaredCluster cluster, string manifests, string command) =>
+    private static Task<CommandRun> RunAsync(ScriptedCluster cluster, string manifests, string command) =>
         CommandRun.StartAsync(new Surroundings { Input = manifests }, [.. command
-            .Split(' '), "-f", "-", "--server", cluster.Server.Address]);
+            .Split(' '), "-f", "-", "--server", cluster.Address]);
 }

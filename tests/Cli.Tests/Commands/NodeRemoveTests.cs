@@ -75,7 +75,7 @@ public class NodeRemoveTests
             [typeof(RemoveNodeRequest), typeof(SetStandbyRequest), typeof(DeleteRequest), typeof(LeaveRequest)],
             cluster.Server.Requests.Select(request => request.GetType())
                 .Where(type => type != typeof(GetStatusRequest) && type != typeof(ListRequest)
-                    && type != typeof(GetPlanRequest)));
+                    && type != typeof(GetPlanRequest) && type != typeof(WaitRequest)));
     }
 
     [Fact]
@@ -120,6 +120,7 @@ public class NodeRemoveTests
         cluster.Server
             .Answer<GetStatusRequest>(_ => new GetStatusResponse
             {
+                Quorate = true,
                 Nodes = { new NodeStatus { Name = "vapp2", State = NodeState.Online, Standby = true } },
             })
             .Answer<SetStandbyRequest>(_ => new SetStandbyResponse())

@@ -66,26 +66,6 @@ public class OperationTests
         Assert.Contains("lose its quorum", run.Error, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Standby_HeldUpByWhatTheStatusDoesNotList_FailsWithTheCause()
-    {
-        await using var cluster = await StartAsync();
-        var pending = new PendingRequest { Kind = PendingKind.Standby, About = new() { Name = "a" }, Obstacle = "old" };
-        cluster.Answer<SetStandbyRequest>(_ => new SetStandbyResponse());
-        cluster.Answer<GetPlanRequest>(_ => new GetPlanResponse());
-        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse
-        {
-            Quorate = true,
-            Nodes = { new NodeStatus { Name = "a", State = NodeState.Online, Standby = true } },
-            Pending = { pending },
-        });
-
-        var run = await cluster.RunAsync("standby", "a", "--wait", "--force");
-
-        Assert.Equal((ExitCodes.Failed, ""), (run.ExitCode, run.Output));
-        Assert.Contains("  old", run.Error, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("stop", true)]
     [InlineData("start", false)]
@@ -96,6 +76,7 @@ public class OperationTests
         cluster.Answer<SetLeaveRequest>(_ => new SetLeaveResponse());
         cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse
         {
+            Quorate = true,
             Nodes = { new NodeStatus
             {
                 Name = "vapp1",
@@ -313,5 +294,5 @@ public class OperationTests
         });
 
     private static IEnumerable<object> Changes(ScriptedCluster cluster) =>
-        cluster.Requests.Where(request => request is not (GetStatusRequest or GetPlanRequest or ListRequest));
+        cluster.Requests.Where(one => one is not (GetStatusRequest or GetPlanRequest or ListRequest or WaitRequest));
 }

@@ -135,7 +135,8 @@ public class VolumeCommandTests
     private static async Task<ScriptedCluster> StartAsync(params V1.Object[] more)
     {
         var cluster = await ScriptedCluster.StartAsync();
-        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse { Nodes = { Node("a"), Node("b") } });
+        cluster.Answer<GetStatusRequest>(_ =>
+            new GetStatusResponse { Quorate = true, Nodes = { Node("a"), Node("b") } });
         cluster.Answer<InstructResourceRequest>(_ => new InstructResourceResponse { Succeeded = true, Reason = "24" });
         cluster.Answer<DeleteRequest>(_ => new DeleteResponse());
         cluster.Answer<ListRequest>(_ => new ListResponse

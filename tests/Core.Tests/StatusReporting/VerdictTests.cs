@@ -146,7 +146,7 @@ public sealed class VerdictTests
         Assert.Equal(row.Verdict == Available && db.Managed, ResourceState.Of(db, status).Tone == Tone.Good);
         Assert.True(row.Verdict != Down || ResourceState.Of(db, status).Tone == Tone.Bad);
         // Nothing is waited for that the cluster may not act on.
-        var waits = new RunGoal("", ["db"]) { Undo = "" }.Missing(status) is not null;
+        var waits = Goal.Of(ResourceTarget.Started, ["db"]).Resources.Missing(status) is not null;
         Assert.True(!db.Managed || waits != row.Verdict.Serves());
     }
 

@@ -1,11 +1,14 @@
 using System.Net;
 using System.Net.Sockets;
+using System.Text.Json.Nodes;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Playground;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
+using Microkernel.Model;
+using Microkernel.Model.Goals;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
@@ -34,6 +37,59 @@ public sealed class ConsoleTests : InstancesTest
     [Expects(Harm.Fencing)]
     public Task Tasks_MovesAndAFailover_AreDoneInTheBrowser() =>
         PlayOnClusterAsync("tasks", "migration.yaml", "promotable.yaml");
+
+    [Fact]
+    public async Task Situations_GetTheSameAnswerFromMkctlTheConsoleAndABareCall()
+    {
+        await BuildAsync();
+        await using var running = await StartClusterAsync();
+        await running.Observer.ShellAsync("""
+            for name in pinned manual free; do
+                mkctl create resource $name ocf:heartbeat:Dummy --wait; mkctl move $name vapp1 --wait
+            done
+            mkctl ban pinned vapp2; mkctl unmanage manual --wait
+            """);
+        (string Command, string Clicks, V1.GetPlanRequest Call, string? Obstacle)[] table =
+        [
+            ("ban pinned vapp1", "Resources/pinned/Ban from a node", Ban("pinned"), "pinned would be stopped"),
+            ("ban manual vapp1", "Resources/manual/Ban from a node", Ban("manual"), "manual stays on vapp1"),
+            ("ban free vapp1", "Resources/free/Ban from a node", Ban("free"), null),
+            ("move pinned vapp2", "Resources/pinned/Move", Move("pinned"), "pinned cannot move"),
+            ("move free vapp2", "Resources/free/Move", Move("free"), null),
+            ("standby vapp1", "Nodes/vapp1/Put into standby", new() { StandbyNodes = { "vapp1" } }, "manual stays"),
+            ("standby vapp2", "Nodes/vapp2/Put into standby", new() { StandbyNodes = { "vapp2" } }, null),
+            ("node down vapp1", "Nodes/vapp1/Take out of service", Leave("vapp1"), "manual stays"),
+            ("node down vapp2", "Nodes/vapp2/Take out of service", Leave("vapp2"), null),
+        ];
+        using var channel = await CoreSocket.OpenAsync(running.Observer.Host);
+        var answers = new JsonArray();
+        foreach (var (command, clicks, call, obstacle) in table)
+        {
+            var plan = await new V1.OperationService.OperationServiceClient(channel)
+                .GetPlanAsync(call, cancellationToken: Cancellation);
+            Assert.Matches(obstacle ?? "^$", string.Concat(plan.Obstacles));
+            foreach (var line in new[] { $"{command} --dry-run", command }.Take(obstacle is null ? 1 : 2))
+            {
+                var run = await running.Observer.MkctlAsync(line.Split(' '));
+                Assert.Equal((line, obstacle is null ? 0 : 4), (line, run.ExitCode));
+                Assert.All(plan.Obstacles, one => Assert.Contains(one, run.Output + run.Error));
+            }
+
+            answers.Add(new JsonObject { ["clicks"] = clicks, ["obstacles"] = new JsonArray([.. plan.Obstacles]) });
+        }
+
+        await PlayOnAsync(running, "situations", $"SITUATIONS={answers.ToJsonString()}");
+
+        static V1.GetPlanRequest Ban(string name) => new()
+        {
+            Objects = { Bans.Create(name, "vapp1", V1.Role.Unspecified) },
+            Goal = Goal.Of(V1.ResourceTarget.Stopped, [name], "vapp1"),
+            Assess = true,
+        };
+        static V1.GetPlanRequest Move(string name) =>
+            new() { Moves = { new V1.MoveRequest { Resource = name, Node = "vapp2" } } };
+        static V1.GetPlanRequest Leave(string node) => new() { CheckedLeave = new() { Node = node, Leave = true } };
+    }
 
     [Fact]
     public async Task Sidecar_ItsJobIsCancelledAndItsRecipeApplied_InTheBrowser()
@@ -126,7 +182,7 @@ public sealed class ConsoleTests : InstancesTest
         await PlayOnAsync(running, file);
     }
 
-    private static async Task PlayOnAsync(TestCluster<WebStack> running, string file)
+    private static async Task PlayOnAsync(TestCluster<WebStack> running, string file, string variable = "SITUATIONS=")
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var network = running.Lab.Topology.Network(LabTopology.Service);
@@ -140,7 +196,7 @@ public sealed class ConsoleTests : InstancesTest
             file, $"CONSOLE_PORTS={string.Join(',', ports.Select(port => $"{port.Key}={port.Value}"))}",
             $"CONSOLE_ADMIN={await TokenAsync(running, "admin")}",
             $"CONSOLE_OPERATOR={await TokenAsync(running, "operator")}",
-            $"CONSOLE_VIEWER={await TokenAsync(running, "viewer")}");
+            $"CONSOLE_VIEWER={await TokenAsync(running, "viewer")}", variable);
 
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxies);

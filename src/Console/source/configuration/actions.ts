@@ -1,8 +1,10 @@
 // What can be done with objects of any kind. They are named by their titles, as "Resource/web".
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
+import { ResourceTarget } from "../../generated/microkernel/v1/operation_pb.js";
+import type { Supposition } from "../plan/summary";
 import { changeObjects, supposed, type Change } from "../api/change";
 import { titleOf, type Declared } from "../api/objects";
-import { isChangeable } from "../api/status";
+import { head, isChangeable } from "../api/status";
 import { to } from "../app/route";
 import type { Action, Link, Offer } from "../components/question";
 import { some } from "../components/words";
@@ -15,15 +17,22 @@ export const create = (label: string, address: string): Link[] => (isChangeable(
 
 export const edit = (title: string): Link => ({ label: "Edit", needs, address: to("edit", ...title.split("/")) });
 
+/** Asks whether resources would really stop. In a maintenance, changes are meant to take effect later. */
+export const stopping = (names: readonly string[], ...nodes: string[]): Supposition =>
+  head.value?.maintenance
+    ? {}
+    : { goal: { goal: { case: "resources", value: { names: [...names], nodes, target: ResourceTarget.STOPPED } } } };
+
 /** Changes objects after a look at what would follow. */
 export const changing = (
   titles: readonly string[],
   change: Change,
   { label, title, text, done }: { label: string; title: string; text: readonly string[]; done: string },
+  goal: Supposition = {},
 ): Action => ({
   label,
   needs,
-  question: { title, text, suppose: () => ({ objects: supposed(titles, change) }) },
+  question: { title, text, suppose: () => ({ objects: supposed(titles, change), ...goal }) },
   run: async () => {
     await changeObjects(titles, change);
     return done;

@@ -60,7 +60,7 @@ export function WhatIfPage() {
             return (
               <>
                 <Obstacles obstacles={obstacles} />
-<Losses losses={losses} />
+                <Losses losses={losses} />
                 <Panel title="Steps" offers={deeds(what, subject)}>
                   {plan.actions.length === 0 ? <p>The cluster would do nothing.</p> : <PlanPicture actions={plan.actions} />}
                   <Remarks remarks={remarks} />

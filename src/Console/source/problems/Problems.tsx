@@ -57,14 +57,19 @@ function One({ problem }: { problem: Problem }) {
         <StateBadge displayState={displayState} quiet /> {page ? <a href={page}>{headline}</a> : headline}
       </h3>
       <Offers offers={remediesOf([problem])} />
-      <p>{causeOf(problem)}<Results all={consequencesOf(problem)} /></p>
+      <p>
+        {causeOf(problem)}
+        <Results all={consequencesOf(problem)} />
+      </p>
       <RunbookLink code={code} />
       <Fold summary="Details">
         {() => (
           <>
             <p>{message}</p>
             <p>{problem.remedy}</p>
-{consequencesOf(problem).map((one) => (<p key={one.message}>{one.message}</p>))}
+            {consequencesOf(problem).map((one) => (
+              <p key={one.message}>{one.message}</p>
+            ))}
             <p>
               <code class="faint">{code}</code>
             </p>
@@ -78,7 +83,13 @@ function One({ problem }: { problem: Problem }) {
 function Results({ all }: { all: readonly Problem[] }) {
   const lines = [...new Set(all.map(headlineOf))];
   const more = lines.length > apartMax ? `; and ${lines.length - apartMax} more` : "";
-  return lines.length === 0 ? null : (<><br /><strong>As a result:</strong> {lines.slice(0, apartMax).join("; ")}{more}.</>);
+  return lines.length === 0 ? null : (
+    <>
+      <br />
+      <strong>As a result:</strong> {lines.slice(0, apartMax).join("; ")}
+      {more}.
+    </>
+  );
 }
 
 function Many({ all }: { all: readonly Problem[] }) {
@@ -91,7 +102,8 @@ function Many({ all }: { all: readonly Problem[] }) {
       </h3>
       <Offers offers={remediesOf(all)} />
       <p>
-        {causeOf(first)} <span class="faint">({nameOf(first)})</span><Results all={all.flatMap(consequencesOf)} />
+        {causeOf(first)} <span class="faint">({nameOf(first)})</span>
+        <Results all={all.flatMap(consequencesOf)} />
       </p>
       <RunbookLink code={first.code} />
       <Fold summary={`Show all ${all.length}`}>{() => <Each all={all} />}</Fold>

@@ -8,7 +8,7 @@ import { objects, operations } from "../api/clients";
 import { specOf } from "../api/objects";
 import { isChangeable, nodes } from "../api/status";
 import { go, to } from "../app/route";
-import { changing, edit, label } from "../configuration/actions";
+import { changing, edit, label, stopping } from "../configuration/actions";
 import { remove } from "../configuration/remove";
 import type { Action, Offer } from "../components/question";
 import { count, some } from "../components/words";
@@ -32,12 +32,17 @@ export const cleanUp = (names: readonly string[]): Action => ({
 });
 
 const stop = (wholes: readonly Whole[]) =>
-  changing(wholes.map(titleOfWhole), setting({ targetRole: TargetRole.STOPPED }), {
-    label: "Stop",
-    title: `Stop ${named(wholes)}?`,
-    text: ["It stays stopped until somebody starts it again."],
-    done: `Stopping ${named(wholes)}.`,
-  });
+  changing(
+    wholes.map(titleOfWhole),
+    setting({ targetRole: TargetRole.STOPPED }),
+    {
+      label: "Stop",
+      title: `Stop ${named(wholes)}?`,
+      text: ["It stays stopped until somebody starts it again."],
+      done: `Stopping ${named(wholes)}.`,
+    },
+    stopping(namesOf(wholes)),
+  );
 
 function start(wholes: readonly Whole[]): Action {
   const isStopped = (kind: Whole["kind"], name: string) => specOf(kind, name)?.targetRole === TargetRole.STOPPED;

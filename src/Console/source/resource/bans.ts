@@ -4,6 +4,7 @@ import { object } from "../api/change";
 import { objects } from "../api/clients";
 import { allOf, referenceOf } from "../api/objects";
 import { nodes } from "../api/status";
+import { stopping } from "../configuration/actions";
 import { infinity } from "../manifest/scalars";
 import type { Action } from "../components/question";
 import { some } from "../components/words";
@@ -30,7 +31,7 @@ export function ban(wholes: readonly Whole[]): Action {
       title: `Keep ${some(names, "resource")} off a node?`,
       text: ["The ban lasts until somebody lifts it, even if no other node is left."],
       choice: { label: "Node", options: hosts.map((name) => ({ value: name, label: name })) },
-      suppose: (node) => ({ objects: bans(node) }),
+      suppose: (node) => ({ objects: bans(node), ...stopping(names, node) }),
     },
     run: async (node) => {
       await objects.apply({ objects: bans(node) });

@@ -309,7 +309,7 @@ internal sealed class OperationServiceImpl(
         }
 
         var plan = await forecast.PlanAsync(request, context.CancellationToken);
-        if (request.Goal is not null && plan.Obstacles.Count == 0)
+        if (request is { Goal: not null, Assess: false } && plan.Obstacles.Count == 0)
         {
             return plan;
         }

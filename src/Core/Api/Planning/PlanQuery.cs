@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
+using Microkernel.Model;
 using Microkernel.Scheduling;
 using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Observation;
@@ -94,7 +95,7 @@ internal sealed class PlanQuery(
         {
             Interlocked.Increment(ref _made);
             var input = new SchedulerInputs().Build(
-                snapshot, quorum.HasQuorum, publisher.UnderWayKeys, time.GetUtcNow());
+                AsAlone(snapshot), quorum.HasQuorum, publisher.UnderWayKeys, time.GetUtcNow());
             input = input with
             {
                 Holds = publisher.Holds,
@@ -108,6 +109,20 @@ internal sealed class PlanQuery(
             throw new RpcException(new Status(
                 StatusCode.FailedPrecondition, $"the cluster cannot plan with this configuration: {e.Message}", e));
         }
+    }
+
+    /// <summary>By default, one of two nodes stops nothing when it loses the other.</summary>
+    private ClusterSnapshot AsAlone(ClusterSnapshot snapshot)
+    {
+        if (quorum.HasQuorum || quorum.Voters != 2
+            || snapshot.OfKind(V1.Object.SpecOneofCase.Cluster).FirstOrDefault()
+                is not { Cluster.NoQuorumPolicy: NoQuorumPolicy.Unspecified } cluster)
+        {
+            return snapshot;
+        }
+
+        var frozen = new V1.Object(cluster) { Cluster = { NoQuorumPolicy = NoQuorumPolicy.Freeze } };
+        return snapshot with { Objects = snapshot.Objects.SetItem(ObjectCodec.Key(frozen), frozen) };
     }
 
     /// <summary>Of a group each member is explained, of a clone each instance.</summary>

@@ -15,9 +15,9 @@ internal sealed class ResourceLinks
             select (Follower: resource.Name(), Leader: first);
         var colocated =
             from colocation in snapshot.OfKind(Kind.Colocation)
-            from pair in PairsOf(colocation.Colocation)
-            from follower in MembersOf(pair.Follower)
-            from leader in MembersOf(pair.Leader)
+            from pair in ConstraintPairs.Of(colocation.Colocation)
+            from follower in MembersOf(pair.Resource)
+            from leader in MembersOf(pair.With)
             select (Follower: follower, Leader: leader);
         var links = ordered.Concat(colocated).ToList();
         Followers = links.ToLookup(link => link.Leader, link => link.Follower);
@@ -45,10 +45,4 @@ internal sealed class ResourceLinks
 
         return found;
     }
-
-    /// <summary>The members of sets count as following each other.</summary>
-    private static IEnumerable<(string Follower, string Leader)> PairsOf(V1.ColocationSpec colocation) =>
-        colocation.Sets.SelectMany(set => set.Resources).ToList() is [var first, .. var others] all
-            ? all.Zip(others.Append(first))
-            : [(colocation.Resource, colocation.With)];
 }

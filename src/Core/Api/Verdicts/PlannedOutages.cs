@@ -18,6 +18,7 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
 
     /// <summary>The revision at which a node last came or went unasked.</summary>
     private readonly long _lastSurprise = snapshot.Members
+        .Where(member => member.Value is not { State: Node.V1.MemberState.Online, MayBeShutDown: true })
         .Where(member => !GracefulLeave.IsWantedOf(snapshot, member.Key) || member.Value.Proof is not null)
         .Select(member => snapshot.Members.RevisionOf(member.Key)).DefaultIfEmpty().Max();
 
@@ -27,6 +28,7 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
     public bool Include(ResourceStatus resource) => !_isTroubled && resource.Failures.Count == 0
         && (snapshot.Find(Kind.Resource, resource.Name)?.Metadata.Revision > _lastSurprise
             || snapshot.Find(Kind.Group, resource.Group)?.Metadata.Revision > _lastSurprise
+            || resource.State is RunState.Stopping or RunState.Demoting
             || LastInterruptionOf(resource) > _lastSurprise);
 
     /// <summary>Whether it waits for a new volume or database, whose agent works without an action.</summary>

@@ -1,5 +1,6 @@
 using Microkernel.Api.Planning;
 using Microkernel.Api.StatusReporting;
+using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.Model.Goals;
@@ -37,6 +38,7 @@ internal sealed class GoalForecast(
                 || time.GetElapsedTime(began) > ProbeTimeout)
             {
                 outlook.Plan.Obstacles.Add(blocked.Where(obstacles.AreFinal).SelectMany(obstacles.Of).Distinct());
+                outlook.Plan.Obstacles.Add(outlook.Plan.Obstacles.Count > 0 ? Advice(request, view.Snapshot) : []);
                 return outlook.Plan;
             }
         }
@@ -49,6 +51,12 @@ internal sealed class GoalForecast(
         .. request.Objects.Where(one => one.Node is { Leave: true })
             .Select(node => Goal.Of(NodeTarget.Offline, node.Name())),
     ];
+
+    private static IEnumerable<string> Advice(GetPlanRequest request, ClusterSnapshot snapshot) =>
+        from move in request.Moves
+        from tie in snapshot.OfKind(V1.Object.SpecOneofCase.Colocation).Select(one => one.Colocation)
+        where tie is { WithRole: Role.Promoted, Score: >= Scores.Infinity } && tie.Resource == move.Resource
+        select $"{move.Resource} follows the primary, so move that: mkctl move {tie.With} {move.Node}".TrimEnd();
 
     /// <summary>No node is fenced for the failed stop of a resource that is not wanted.</summary>
     private static bool AvertsFencing(WaitRequest goal, Outlook outlook) =>

@@ -3,6 +3,7 @@ using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
+using Microkernel.Scheduling.Messages;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 

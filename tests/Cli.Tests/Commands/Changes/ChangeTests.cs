@@ -217,7 +217,7 @@ public class ChangeTests
     {
         await using var cluster = await DeclaredCluster.StartAsync(Shop);
         cluster.ChangeElsewhere("Resource/web", o => o.Resource.TargetRole = TargetRole.Unpromoted);
-        cluster.Server.Answer<GetStatusRequest>(_ => StatusOf(cluster));
+        cluster.Server.Answer<GetStatusRequest>(_ => new GetStatusResponse(StatusOf(cluster)) { Quorate = true });
 
         var run = await cluster.RunAsync("restart", "web");
 

@@ -1,51 +1,114 @@
-using Microkernel.Cli.Tests.Cluster;
-using Microkernel.Model;
-using Microkernel.Model.Goals;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands.Contract;
 
+/// <summary>A command answers for the services that it touches, and for no others.</summary>
 public class OutageTests
 {
     [Theory]
-    [InlineData(RunState.Started, Availability.Down, "no instance is promoted", ExitCodes.Failed)]
-    [InlineData(RunState.Stopped, Availability.Down, "it must be with x", ExitCodes.Failed)]
-    [InlineData(RunState.Stopped, Availability.Stopped, "it is optional", ExitCodes.Ok)]
-    public async Task Wait_AServiceNoLongerServes_EndsByItsVerdict(
-        RunState state, Availability availability, string reason, int exitCode)
+    [InlineData("standby n1", "start web@n2", "web did not come back: its start failed on n2: no such file")]
+    [InlineData("node down n1", "start mail@n2", "mail did not come back")]
+    [InlineData("standby n1", "promote db@n2", "db is down: no instance is promoted")]
+    [InlineData("ban site n1", "start web@n2", "web did not come back")]
+    [InlineData("move site n2", "start web@n2", "start of web failed on n2: no such file")]
+    public async Task Wait_AServiceThatItMovesFails_SaysSo(string command, string failing, string said)
     {
-        var status = StatusWith(new ResourceStatus { Name = "db", Managed = true, State = RunState.Started });
-        await using var cluster = await ScriptedCluster.StartAsync();
-        cluster.Answer<GetStatusRequest>(_ => status).Answer<GetPlanRequest>(_ => new GetPlanResponse())
-            .Answer<SetStandbyRequest>(_ =>
-            {
-                status.Nodes[0].Standby = true;
-                status.Resources[0].State = state;
-                status.Resources[0].Verdict = new() { Availability = availability, Reason = reason };
-                return new SetStandbyResponse();
-            });
+        await using var cluster = await Office.AfterAsync();
+        cluster.Hosts.Failing.Add(failing);
 
-        var run = await cluster.RunAsync("standby", "a", "--wait");
+        var run = await cluster.RunAsync($"{command} --wait");
 
-        Assert.Equal(exitCode, run.ExitCode);
-        Assert.Equal(exitCode != ExitCodes.Ok, run.Error.Contains($"db is down: {reason}", StringComparison.Ordinal));
+        Assert.True(run.ExitCode == ExitCodes.Failed && run.Error.Contains(said, StringComparison.Ordinal), $"{run}");
     }
 
     [Fact]
-    public void Move_UndoneByTheFailureOfADependent_NamesThatFailure()
+    public async Task Drain_OfAPinnedServiceBesideAnUnrelatedFailedStart_Succeeds()
     {
-        var before = StatusWith(new() { Name = "x", Nodes = { "a" } }, new() { Name = "y" });
-        var after = before.Clone();
-        after.Resources[1].Failures.Add(new ResourceFailure { Node = "b", Operation = "start", Reason = "no disk" });
-        var goal = new MoveGoal(new() { Resource = "x", Node = "b" }, before) { Undo = "" };
+        await using var cluster = await Office.AfterAsync("ban site n2; disable mail");
+        cluster.Hosts.Failing.UnionWith(["start mail@n1", "start mail@n2"]);
+        await cluster.PrepareAsync("enable mail");
 
-        var obstacle = Assert.Single(goal.Obstacles(new Outlook(after, new())));
-
-        Assert.EndsWith("start of y failed on b: no disk", obstacle, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Ok, (await cluster.RunAsync("standby n1 --wait")).ExitCode);
     }
 
-    private static GetStatusResponse StatusWith(params ResourceStatus[] resources) =>
-        new() { Quorate = true, Nodes = { Online("a"), Online("b") }, Resources = { resources } };
+    [Fact]
+    public async Task Wait_BesideAnUnrelatedSlowStart_EndsFirst()
+    {
+        await using var cluster = await Office.AfterAsync("disable mail");
+        cluster.Hosts.Slow("mail", seconds: 15);
+        await cluster.RunAsync("enable mail");
 
-    private static NodeStatus Online(string name) => new() { Name = name, State = NodeState.Online };
+        var run = await cluster.RunAsync("move site n2 --wait");
+
+        Assert.Equal((ExitCodes.Ok, ""), (run.ExitCode, cluster.Hosts.PlacesOf("mail")));
+    }
+
+    [Fact]
+    public async Task Refusal_ForAnObstacle_AlsoNamesTheRiskThatForceWouldAccept()
+    {
+        await using var cluster = await Office.AfterAsync("unmanage mail; standby n2");
+
+        Assert.Matches("(?s)mail stays on n1.*web would be stopped", (await cluster.RunAsync("standby n1")).Error);
+    }
+
+    [Fact]
+    public async Task Disable_OfWhatAnotherNeeds_SaysWhatElseStops()
+    {
+        await using var cluster = await Office.AfterAsync();
+
+        Assert.Matches("^warning: this also stops web on n1", (await cluster.RunAsync("disable ip")).Error);
+    }
+
+    [Fact]
+    public async Task HarmlessCommands_WithOneHostOff_AreAccepted()
+    {
+        await using var cluster = await Office.AfterAsync();
+        cluster.Hosts.LoseSecondHost();
+
+        await cluster.PrepareAsync(
+            "restart site; disable mail --wait; enable mail --wait; ban mail n2 --wait; unban mail; standby n2 --wait;"
+            + "unstandby n2 --wait; set mail spec.priority=5; unmanage web --wait; manage web --wait; restart db");
+
+        Assert.Equal(("n1", "n1*"), (cluster.Hosts.PlacesOf("mail"), cluster.Hosts.PlacesOf("db")));
+    }
+
+    [Fact]
+    public async Task Status_AfterTheLossOfAHost_HasOneNextStep()
+    {
+        await using var cluster = await Office.AfterAsync("ban site n1");
+        cluster.Hosts.LoseSecondHost();
+
+        var status = (await cluster.RunAsync("status")).Output;
+
+        Assert.Matches("(?s)CRITICAL MK-NODE-OFFLINE.*As a result:.*MK-RESOURCE-DOWN.*MK-RESOURCE-DEGRADED", status);
+        Assert.True(status.Split("next:").Length == 2, status);
+    }
+
+    [Theory]
+    [InlineData("disable mail", "enable mail")]
+    [InlineData("", "move mail n2")]
+    [InlineData("", "node down n1")]
+    public async Task Health_DuringARequestedStart_IsNeverCritical(string before, string command)
+    {
+        await using var cluster = await Office.AfterAsync(before);
+        cluster.Hosts.Slow("mail", seconds: 15);
+        await cluster.RunAsync(command);
+
+        var seen = Enumerable.Range(0, 80).Select(_ => (GetStatusResponse)cluster.Hosts.Call(new GetStatusRequest()));
+
+        var worst = seen.MaxBy(status => status.Health.Severity)!;
+        Assert.True(worst.Health.Severity == Severity.Warning, $"{worst.Problems}");
+    }
+
+    [Fact]
+    public async Task Wait_AgainstAnEarlierCore_PollsTheStatusAndSaysSo()
+    {
+        await using var cluster = await Office.AfterAsync();
+        cluster.Server.Answer<WaitRequest>(_ => cluster.Hosts.Call(new WaitRequest()));
+
+        var run = await cluster.RunAsync("move mail n2 --wait");
+
+        Assert.Equal((ExitCodes.Ok, "n2"), (run.ExitCode, cluster.Hosts.PlacesOf("mail")));
+        Assert.Contains("earlier version", run.Error, StringComparison.Ordinal);
+    }
 }

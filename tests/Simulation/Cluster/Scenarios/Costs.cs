@@ -51,15 +51,31 @@ internal static class Costs
         };
         var request = new ApplyRequest();
         request.Objects.Add(Stage.Read("Resource r1 = parameters: { id: s1 }, priority: 5"));
-        var response = new ApplyResponse();
 
-        site.Ask(leader, async () => response = await leader.Create<ObjectServiceImpl>().Apply(request, Call));
+        site.Ask(leader, async () => await leader.Create<ObjectServiceImpl>().Apply(request, Call));
         script.Throughout(3, () => site.Services.Copies.Count() == 16);
 
-        // A drill's preview plans the loss of each host of its scope, and mkctl asks for a plan unless all is placed.
-        plans += queries.Made + (response.AllPlaced ? 0 : 1);
+        // A drill's preview plans the loss of each host of its scope.
+        plans += queries.Made;
         plans += PreviewScopes.Of(leader.Snapshot, queries.ReadCurrent(), request.Objects, [])!.Hosts.Count;
         script.World.Check(plans == 3, "work is shared", $"{plans} plans");
+    }
+
+    [Scenario(2)]
+    public static void Waits_FiftyAtOnce_TakeThePlansOfOne(Script script)
+    {
+        script.Settle();
+        var (one, fifty) = (PlansFor(1), PlansFor(50));
+
+        Expect(fifty <= one + 2, $"{fifty} plans against {one}");
+
+        int PlansFor(int waits) => script.Ask(script.Leader, async core =>
+        {
+            var before = core.Get<PlanQuery>().Made;
+            await Task.WhenAll(Enumerable.Range(0, waits).Select(_ => core.Operations.Wait(
+                new() { Started = "mail", Revision = long.MaxValue, Timeout = new() { Seconds = 5 } }, Call)));
+            return core.Get<PlanQuery>().Made - before;
+        });
     }
 
     [Scenario(2, Hazards.Administration)]
