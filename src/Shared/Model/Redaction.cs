@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Collections.Concurrent;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 
@@ -9,6 +10,8 @@ namespace Microkernel.Model;
 /// </summary>
 public static class Redaction
 {
+    private static readonly ConcurrentDictionary<MessageDescriptor, bool> SecretKinds = [];
+
     /// <summary>Returns a copy without the values of secrets; keys of maps stay, with empty values.</summary>
     public static T WithoutSecrets<T>(T message)
         where T : IMessage<T>
@@ -17,6 +20,16 @@ public static class Redaction
         Redact(copy);
         return copy;
     }
+
+    /// <summary>The same for a caller that changes nothing: a kind without secrets is not copied.</summary>
+    public static V1.Object ToSend(V1.Object declared) =>
+        SecretKinds.GetOrAdd(declared.Spec()!.Descriptor, static kind => HasSecrets(kind, []))
+            ? WithoutSecrets(declared)
+            : declared;
+
+    private static bool HasSecrets(MessageDescriptor type, HashSet<MessageDescriptor> seen) =>
+        seen.Add(type) && type.Fields.InDeclarationOrder().Any(field => FieldAnnotations.Of(field).IsSecret
+            || (field.FieldType == FieldType.Message && HasSecrets(field.MessageType, seen)));
 
     private static void Redact(IMessage message)
     {

@@ -94,7 +94,7 @@ internal sealed class ObjectServiceImpl(
     {
         var snapshot = tracker.Current;
         var response = new ListResponse { Revision = snapshot.Revision };
-        response.Objects.Add(Of(snapshot, request.Kind).Select(Redaction.WithoutSecrets));
+        response.Objects.Add(Of(snapshot, request.Kind).Select(Redaction.ToSend));
         return Task.FromResult(response);
     }
 

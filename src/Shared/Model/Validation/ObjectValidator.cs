@@ -35,11 +35,14 @@ public static class ObjectValidator
 
     /// <summary>Checks each object, and then all of them together as the whole configuration.</summary>
     public static IReadOnlyList<FieldProblem> ValidateSet(
-        IReadOnlyCollection<V1.Object> all, AgentTraitsTable? agents = null)
+        IReadOnlyCollection<V1.Object> all, AgentTraitsTable? agents = null) => ValidateSet(all, all, agents);
+
+    private static IReadOnlyList<FieldProblem> ValidateSet(
+        IReadOnlyCollection<V1.Object> all, IEnumerable<V1.Object> notChecked, AgentTraitsTable? agents)
     {
         agents ??= AgentTraitsTable.Shipped;
         var problems = new ProblemCollector();
-        foreach (var @object in all)
+        foreach (var @object in notChecked)
         {
             Check(@object, agents, problems);
         }
@@ -69,7 +72,9 @@ public static class ObjectValidator
         IEnumerable<V1.Object> before, IReadOnlyCollection<V1.Object> after, IReadOnlyCollection<V1.Object> changed,
         AgentTraitsTable? agents = null)
     {
-        var problems = ValidateSet(after, agents);
+        var kept = before.ToHashSet<V1.Object>(ReferenceEqualityComparer.Instance);
+        kept.ExceptWith(changed);
+        var problems = ValidateSet(after, after.Where(one => !kept.Contains(one)), agents);
         if (problems.Count == 0)
         {
             return [];

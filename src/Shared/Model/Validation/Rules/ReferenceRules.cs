@@ -24,6 +24,11 @@ internal static class ReferenceRules
         foreach (var field in message.Descriptor.Fields.InDeclarationOrder())
         {
             var facts = FieldAnnotations.Of(field);
+            if (facts.Reference is null && field.FieldType != FieldType.Message)
+            {
+                continue;
+            }
+
             var fieldPath = FieldNames.Join(path, facts.Name);
             foreach (var (value, valuePath) in Values(field.Accessor.GetValue(message), field, fieldPath))
             {
