@@ -7,7 +7,7 @@ namespace Microkernel.Cli.Tests.Upgrades;
 public sealed class UpgradeNotesTests
 {
     private const string Guest = "'resource': { 'agent': 'libvirt:domain' }";
-    private const string Mount = "'resource': { 'agent': 'ocf:heartbeat:Filesystem', 'parameters': ";
+    private const string Mount = "'resource': { 'agent': 'ocf:heartbeat:Filesystem', 'clone': {}, 'parameters': ";
 
     [Theory]
     [InlineData("'fenceDevice': { 'agent': 'watchdog' }", "trustAgent=true")]
@@ -28,6 +28,7 @@ public sealed class UpgradeNotesTests
     [InlineData("'fenceDevice': { 'agent': 'watchdog', 'trustAgent': true }")]
     [InlineData("'fenceDevice': { 'agent': 'fence_redfish', 'parameters': { 'systems_uri': '/1' } }")]
     [InlineData(Mount + "{ 'fstype': 'ext4' } }")]
+    [InlineData("'resource': { 'agent': 'ocf:heartbeat:Filesystem', 'parameters': { 'fstype': 'gfs2' } }")]
     [InlineData(Mount + "{ 'fstype': 'gfs2', 'options': 'noatime,errors=withdraw' } }")]
     [InlineData("'cluster': { 'heartbeatTimeout': '10s' }")]
     public void Object_ThatWorksAsBefore_GetsNone(string spec) => Assert.Empty(NotesFrom("0.2.0", spec));

@@ -11,8 +11,13 @@ public sealed class CloneNotifyTests
     public void PromotableClone_ThatDoesNotAskForNotifications_GetsThemForDrbdOnly(string agent, bool isNotified)
     {
         var resource = new ResourceSpec { Agent = agent, Clone_ = new() { Promotable = new() } };
+        var disk = new V1.Object { Metadata = new() { Name = "disk" }, Resource = resource };
+        var snapshot = ClusterSnapshot.Empty with
+        {
+            Objects = ClusterSnapshot.Empty.Objects.Add(ObjectCodec.Key(disk), disk),
+        };
 
-        Assert.Equal(isNotified, new ObjectIndex(ClusterSnapshot.Empty.Objects, []).CloneOf("disk", resource)!.Notify);
+        Assert.Equal(isNotified, snapshot.CloneOf("disk")!.Notify);
         Assert.False(resource.Clone_.Notify);
     }
 }

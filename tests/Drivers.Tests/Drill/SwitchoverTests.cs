@@ -54,8 +54,16 @@ public sealed class SwitchoverTests
     }
 
     [Fact]
-    public void Switchover_ThatWouldLeaveAResourceStopped_Waits() =>
-        Assert.Equal("web would stay stopped", Web.Objection(new GetPlanResponse(), RunningOn("a").Status));
+    public void Switchover_ThatWouldLeaveAResourceStopped_Waits()
+    {
+        var plan = new GetPlanResponse { Assessment = new() { Impacts = { new Impact { Resource = "mail" } } } };
+
+        Assert.Equal("mail would stay stopped", Web.Objection(plan, RunningOn("a").Status));
+    }
+
+    [Fact]
+    public void Switchover_ThatWouldNotReachItsStandby_Waits() =>
+        Assert.Equal("its constraints keep it from b", Web.Objection(new GetPlanResponse(), RunningOn("a").Status));
 
     [Fact]
     public void Switchover_UnderAnotherExaminer_IsReadFromItsLocation() =>

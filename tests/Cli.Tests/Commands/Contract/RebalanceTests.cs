@@ -19,7 +19,8 @@ public class RebalanceTests
 
     [Theory]
     [InlineData("ban site n2; ban mail n2", "--dry-run", @"db +n1 +n2 +.*db-ip.*\n.*Afterwards: 3 on n1, 2 on n2")]
-    [InlineData("ban db n2; ban site n2", "--dry-run", @"INTERRUPTS\nmail +n1 +n2 +mail\n.*Afterwards: 4 on n1, 1 on n2")]
+    [InlineData("ban db n2; ban site n2", "--dry-run",
+        @"INTERRUPTS\nmail +n1 +n2 +mail\n.*Afterwards: 4 on n1, 1 on n2")]
     [InlineData("", "--live", "No possible move")]
     [InlineData("standby n2", "--yes", "No possible move")]
     public async Task Moves_KeepToConstraints_AndCountWhatFollows(string before, string option, string output)
