@@ -4,7 +4,8 @@
  * had lost them: it could then begin its turn while the loser's request is on its way.
  * The ports of a restarted switch return one by one. ARP passes a firewall, but no dead or isolated port. Instead of an
  * outage, the hosts may freeze twice in all. Neither host needs its own BMC, so that may be out of its reach.
- * While the rings are cut, each host may also lose time with a failing level before its spare one answers.
+ * While the rings are cut, each host may also lose time with a request that fails, before it makes the next one.
+ * The idle loser may find that it is its own cable that has cut the last ring.
  * Time passes in ticks, in each of which both hosts take a step.
  */
 #define GRACE 2
@@ -43,8 +44,8 @@
 #define goes_first (seems_frozen || (gone && reaches_own[me] && !was_out[me]))
 #define goes_last false
 #else
-#define goes_first (seems_frozen || (gone && loser_idle && me == 1 && !was_out[me] && lost[me] == 0))
-#define goes_last (gone && loser_idle && me == 0)
+#define goes_first (seems_frozen || (gone && loser_idle && me == 1 && !cut_off && !was_out[me] && lost[me] == 0))
+#define goes_last (gone && loser_idle && (me == 0 || cut_off))
 #endif
 
 #ifdef OWN_FREEZE_IGNORED
@@ -68,7 +69,7 @@ mtype phase[2] = member;
 byte timer[2], lands[2], deaf[2];
 bool on[2] = true, reaches[2] = true, serves[2];
 bool rings = true, outage_over, shared_switch, needless;
-bool arp_passes, handshake_passes, loser_idle, reaches_own[2], was_out[2], frozen[2], levels_fail;
+bool arp_passes, handshake_passes, loser_idle, cut_off, reaches_own[2], was_out[2], frozen[2], levels_fail;
 byte thawed[2], freezes, last_port, lost[2];
 
 inline step(me) {
@@ -146,7 +147,7 @@ init {
     atomic {
         serves[0] = true;
         rings = false;
-        if :: skip :: loser_idle = true fi;
+        if :: skip :: loser_idle = true :: loser_idle = true; cut_off = true fi;
         if :: skip :: reaches_own[0] = true; reaches_own[1] = true fi;
         if
         :: skip

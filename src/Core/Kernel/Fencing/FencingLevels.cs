@@ -167,7 +167,9 @@ internal sealed class FencingLevels(
 
         // A node that has lost only some of its disks must not continue as a member.
         var decision = UnfencingPolicy.IsNeeded(snapshot, step.Device) ? null : request.Decision;
-        for (var attempt = 0; attempt < declared.Attempts && IsWanted(); attempt++)
+        // A second attempt could fall into the other node's turn, so one of two repeats it in its own next turn.
+        var attempts = decision is FencingTurn && seen != Power.Off ? 1 : declared.Attempts;
+        for (var attempt = 0; attempt < attempts && IsWanted(); attempt++)
         {
             times.Begin(request.Node, seen == Power.On, FencingTimeouts.Bound(snapshot, [level.FencingLevel]));
             var shot = decision is null ? await SendAsync(ct) : await decision.UntilExpiredAsync(SendAsync, ct);

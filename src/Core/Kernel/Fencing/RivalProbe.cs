@@ -17,10 +17,13 @@ internal enum RivalSign
 
     /// <summary>It answers ARP on no ring. If it is alive, it finds the same of this node.</summary>
     Gone,
+
+    /// <summary>The same, but this node has no link on the rings that worked last. So it is probably alive.</summary>
+    CutOff,
 }
 
 /// <summary>Looks for the evidence that shortens the wait of one of two nodes (ADR 0071).</summary>
-internal sealed class RivalProbe(IHostProbe host, MemberDirectory members, NodeIdentity self)
+internal sealed class RivalProbe(IHostProbe host, MemberDirectory members, PeerTable peers, NodeIdentity self)
     : Controller, IReportSource
 {
     private const int DefaultPort = 7400;
@@ -61,8 +64,21 @@ internal sealed class RivalProbe(IHostProbe host, MemberDirectory members, NodeI
         await Task.WhenAll(frozen, answers);
 
         return (await frozen).Contains(true) ? RivalSign.Frozen
-            : UsesArp(snapshot) && !(await answers).Contains(true) ? RivalSign.Gone
-            : RivalSign.None;
+            : !UsesArp(snapshot) || (await answers).Contains(true) ? RivalSign.None
+            : HasLostLastLink(snapshot, node) ? RivalSign.CutOff
+            : RivalSign.Gone;
+    }
+
+    private bool HasLostLastLink(ClusterSnapshot snapshot, string node)
+    {
+        var heard = peers.Find(node)?.Change.Rings.Where(ring => ring.Silence is not null).ToList() ?? [];
+        var own = Parse(
+            from ring in heard
+            where heard.TrueForAll(other => (ring.Silence - other.Silence).ToTimeSpan() < snapshot.Cluster.Tolerance)
+            from member in snapshot.Find(V1.Object.SpecOneofCase.Ring, ring.Ring)?.Ring.Addresses ?? []
+            where member.Node == self.Node
+            select member.Address).ToList();
+        return own.Count > 0 && !own.Exists(host.HasCarrier);
     }
 
     private bool SharesRingWithDevices(ClusterSnapshot snapshot)

@@ -175,8 +175,10 @@ internal static class TakeoverPolicy
             ? FenceRace.IsIdleLoser(snapshot, self, other)
             : sign == RivalSign.Frozen;
 
+    /// <summary>An idle node that is cut off waits even longer than that, so the one that serves survives.</summary>
     private static TimeSpan Turn(ClusterSnapshot snapshot, string self, string other, RivalSign sign, bool isLate) =>
-        isLate || (sign == RivalSign.Gone && FenceRace.IsIdleLoser(snapshot, other, self))
+        isLate || (sign is RivalSign.Gone or RivalSign.CutOff && FenceRace.IsIdleLoser(snapshot, other, self))
+            || (sign == RivalSign.CutOff && FenceRace.IsIdleLoser(snapshot, self, other))
             ? FenceRace.LateWait(snapshot, self, other)
             : FenceRace.ExtraWait(snapshot, self, other);
 

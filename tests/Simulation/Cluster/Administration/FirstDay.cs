@@ -344,6 +344,35 @@ internal sealed class FirstDay
     }
 
     [Scenario(2, Hazards.Administration)]
+    public static void Rings_AreCutAndBoardsDropARequest_TheRetriesLeaveOneHostOn(Script script)
+    {
+        var pair = new FirstDay(script);
+        pair._boards.CutsPassArp = pair.Random.OneIn(2);
+        pair._boards.ActsAfterMs[pair._serving] = pair._boards.ActsAfterMs[pair._idle] = 19_000;
+        foreach (var host in pair._site.Hosts.Where(_ => !pair.Random.OneIn(3)))
+        {
+            pair._boards.DropsOffAfterMs[host] = pair.Random.Next(45_000);
+        }
+
+        script.Isolate(pair._idle);
+
+        script.Wait(90);
+        pair.ExpectSurvivor();
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Cable_OfTheIdleHostsLastRingIsPulled_TheServingHostSurvives(Script script)
+    {
+        var pair = new FirstDay(script);
+
+        // With a direct cable, both lose their carrier.
+        script.World.Arbiter.WithoutCarrier.UnionWith(pair.Random.OneIn(2) ? [pair._idle] : script.World.Hosts);
+        script.Isolate(pair._idle);
+
+        script.Throughout(120, () => pair.Serves(pair._serving));
+    }
+
+    [Scenario(2, Hazards.Administration)]
     public static void Password_IsCorrectedOnTheSurvivor_FencesAndIsStored(Script script)
     {
         var pair = new FirstDay(script);

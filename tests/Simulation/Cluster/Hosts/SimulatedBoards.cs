@@ -28,6 +28,9 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>The devices that fail, each after this many milliseconds.</summary>
     public Dictionary<string, int> FailsAfterMs { get; } = [];
 
+    /// <summary>The hosts whose board fails to accept its next "off", each after this many milliseconds.</summary>
+    public Dictionary<SimulatedHost, int> DropsOffAfterMs { get; } = [];
+
     /// <summary>Whether the cuts of the network are those of a firewall, and not of cables or ports.</summary>
     public bool CutsPassArp { get; set; }
 
@@ -88,6 +91,12 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         if (request.Action != FenceAction.Off)
         {
             return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = IsOn(target) };
+        }
+
+        if (DropsOffAfterMs.Remove(target, out ms))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(ms), time, ct);
+            throw new TimeoutException();
         }
 
         if (IsOn(target))
