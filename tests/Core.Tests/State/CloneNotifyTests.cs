@@ -1,4 +1,5 @@
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.State;

@@ -65,6 +65,8 @@ public sealed class VerdictTests
             "disk and db are down"),
         new("has lost its only host", Plain, stage => Ban("db", "n2", "n3")(stage).Break("n1").Wait(20), Down, Critical,
             "n1 is offline, and db is down"),
+        new("waits for its drained host", Plain, stage => Ban("db", "n2", "n3")(stage).Then("Node n1 = standby: true"),
+            Down, Warning, "db is down"),
         new("has died while unmanaged", Plain, stage => stage.Then("Resource db = managed: false").Kill("db", "n1"),
             Down, Critical, "db is down"),
         new("is disabled on a lost host", Plain, stage => stage.Then("FenceDevice power = agent: fence_dead")
@@ -72,7 +74,7 @@ public sealed class VerdictTests
             Unknown, Critical, "n1 is lost and not yet fenced"),
         new("is starting", "Resource db = targetRole: Stopped",
             stage => stage.Do(() => stage.Bench.Milliseconds = _ => 15_000).Apply(Plain).Wait(3), Down, Warning,
-            "db is down"),
+            "db is down") { Lasting = Critical },
         new("is starting after its host's loss", Plain,
             stage => stage.Do(() => stage.Bench.Milliseconds = _ => 60_000).Break("n1").Wait(15), Down, Critical,
             "n1 is offline, and db is down"),
@@ -109,6 +111,16 @@ public sealed class VerdictTests
             }
         });
     }
+
+    [Fact]
+    public void FirstStart_ThatWaitsForTheEndOfAMaintenance_FollowsFromIt() => Play(stage =>
+    {
+        stage.Then("Cluster cluster = maintenance: true").Then(Plain);
+
+        var status = Script.Status(stage.Script.Leader);
+        Assert.Equal(Warning, status.Health.Severity);
+        Assert.Equal("MK-MAINTENANCE", Assert.Single(Fault.Among(status.Problems)).Cause.Code);
+    });
 
     [Fact]
     public void Outage_WhileAnotherResourceStarts_KeepsItsProblem() => Play(stage =>
@@ -172,8 +184,10 @@ public sealed class VerdictTests
         }
 
         var sent = state.Outbox.Select(letter => letter.Notification).ToList();
-        Assert.Equal(row.Severity, sent.Select(message => message.Severity).Append(Info).Max());
-        Assert.Equal(row.Verdict == Down, sent.Exists(message => message.Outages.Any(one => one.Resource == "db")));
+        Assert.Equal(row.Lasting, sent.Select(message => message.Severity).Append(Info).Max());
+        Assert.Equal(
+            row is { Verdict: Down, Lasting: Critical },
+            sent.Exists(message => message.Outages.Any(one => one.Resource == "db")));
     }
 
     private static List<object?> Scrape(Stage stage, string node)
@@ -221,5 +235,9 @@ public sealed class VerdictTests
 
     private sealed record Row(
         string State, string Objects, Func<Stage, Stage> Story, Availability Verdict, Severity Severity,
-        string Headline);
+        string Headline)
+    {
+        /// <summary>The severity of the notification if the state lasts.</summary>
+        public Severity Lasting { get; init; } = Severity;
+    }
 }

@@ -65,18 +65,9 @@ internal sealed class LostPlaces(PlanComparison change)
     private bool IsNewDependency(Interruption end, Shortfall shortfall) => shortfall.Resource != end.Resource
         && (_before.Find(Kind.Resource, shortfall.Resource) is not { } old || _before.IsDisabled(old));
 
-    /// <summary>A rule about what drivers report, as a failing check, is a fault and no declared place.</summary>
-    private bool IsPinned(Shortfall shortfall) => shortfall.Nodes.All(_before.IsInService) && (
-        from name in shortfall.Constraints
-        from rule in _after.Find(Kind.Location, name)?.Location.Rules ?? []
-        from attribute in AttributesOf(rule.When).Append(rule.ScoreAttribute)
-        select attribute).All(IsDeclared);
-
-    private static IEnumerable<string> AttributesOf(Rule? rule) => (rule?.Terms ?? [])
-        .SelectMany(term => term.Attribute is { } test ? [test.Attribute] : AttributesOf(term.Rule));
-
-    private bool IsDeclared(string attribute) => attribute is "" or "#uname" or "#id" or "#kind"
-        || _after.OfKind(Kind.Node).Any(node => node.Node.Attributes.ContainsKey(attribute));
+    private bool IsPinned(Shortfall shortfall) =>
+        shortfall.Nodes.All(node => _before.IsInService(node) && !change.Fences(node))
+        && Pins.AreDeclared(shortfall, _after);
 
     /// <summary>A lower priority is the declared consent to stop where there is not room for all.</summary>
     private bool GivesWay(string resource) => _after.Find(Kind.Resource, resource) is { } next

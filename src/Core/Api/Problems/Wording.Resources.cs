@@ -13,6 +13,13 @@ internal static partial class Wording
             $"{resource} is down: {reason}.",
             $"To see what keeps it from each node: mkctl why {resource}");
 
+    public static Problem ResourceDownAsPlanned(string resource, string reason, IEnumerable<string> commands) =>
+        new(ResourceDown(resource, reason))
+        {
+            Severity = Severity.Warning,
+            Remedy = $"When the work is done: {string.Join(" or ", commands.DefaultIfEmpty("mkctl node up NODE"))}",
+        };
+
     public static Problem ResourceDegraded(string resource, string reason) =>
         ProblemKind.ResourceDegraded.About("Resource", resource,
             $"{resource} is degraded: {reason}.",

@@ -1,5 +1,7 @@
+using Microkernel.Api.Impacts;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Model.Agents;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
@@ -31,6 +33,17 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
             || resource.State is RunState.Stopping or RunState.Demoting
             || LastInterruptionOf(resource) > _lastSurprise);
 
+    /// <summary>Whether its only hosts are drained, or its first start waits for the end of a maintenance.</summary>
+    public bool AwaitsOperator(ResourceStatus resource) =>
+        plan?.Demands.GetValueOrDefault(resource.Name)?.Shortfall is { } lack && lack.Cause switch
+        {
+            ShortfallCause.Reserved when status.Maintenance =>
+                RecordsOf(resource).All(record => record.StartSequence == 0),
+            ShortfallCause.Drained or ShortfallCause.Reserved =>
+                lack.Nodes.All(IsDrainedOnRequest) && Pins.AreDeclared(lack, snapshot),
+            _ => false,
+        };
+
     /// <summary>Whether it waits for a new volume or database, whose agent works without an action.</summary>
     public bool AwaitsFirstPrimary(ResourceStatus resource) =>
         plan?.Demands.GetValueOrDefault(resource.Name)?.Shortfall is { Cause: ShortfallCause.ReplicaNotReady } lack
@@ -42,7 +55,13 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
             || (snapshot.Agents.Has(clone.Agent, traits => traits.ElectsPrimary) && clone.Created is { } created
                 && (status.Time - created).ToTimeSpan().Duration() < FirstElection));
 
-    private long LastInterruptionOf(ResourceStatus resource) => snapshot.Members.Keys
+    private bool IsDrainedOnRequest(string node) => snapshot.IsDrained(node)
+        && snapshot.Find(Kind.Node, node)?.Metadata.Annotations.ContainsKey(DrillReports.Quarantined) == false;
+
+    private long LastInterruptionOf(ResourceStatus resource) =>
+        RecordsOf(resource).Select(record => record.InterruptedRevision).DefaultIfEmpty().Max();
+
+    private IEnumerable<Node.V1.ResourceRecord> RecordsOf(ResourceStatus resource) => snapshot.Members.Keys
         .Select(node => new ResourceOnNode(node, resource.Name)).Where(snapshot.Resources.HasOwnKey)
-        .Select(at => snapshot.Resources[at].InterruptedRevision).DefaultIfEmpty().Max();
+        .Select(at => snapshot.Resources[at]);
 }

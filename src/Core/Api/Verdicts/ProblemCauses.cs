@@ -37,8 +37,11 @@ internal sealed class ProblemCauses(GetStatusResponse status, Plan? plan)
     private Problem? CauseOf(Problem problem) => problem.Code switch
     {
         "MK-QUORUM-LOST" => First("MK-TWO-NODES"),
+        "MK-DRILL" when problem.About.Kind == "Node" && status is { Maintenance: true, Quorate: true } =>
+            First("MK-MAINTENANCE"),
         "MK-DRILL" or "MK-DRILL-WARNING" or "MK-DRILL-UNKNOWN" or "MK-NO-LEADER" =>
-            First("MK-QUORUM-LOST") ?? AbsenceOf(status.Nodes.Select(node => node.Name)),
+            First("MK-QUORUM-LOST") ?? AbsenceOf(status.Nodes.Select(node => node.Name))
+            ?? (problem is { Code: "MK-DRILL", About.Kind: "Node" } ? First("MK-NODE-UNHEALTHY") : null),
         "MK-IN-TRANSITION" or "MK-ARRAY-DEGRADED" or "MK-POOL-COPIES" => AbsentHost,
         "MK-NODE-OFFLINE" or "MK-NODE-SUSPECT" or "MK-NODE-UNKNOWN" or "MK-CORE-MISSING" or "MK-NEAR-MISS" =>
             AbsenceOf([problem.About.Name]),
@@ -53,6 +56,7 @@ internal sealed class ProblemCauses(GetStatusResponse status, Plan? plan)
         null => FailureOf(resource),
         var other when other.Resource != resource && Find("MK-RESOURCE-DOWN", other.Resource) is { } down => down,
         { Cause: ShortfallCause.FailedThere } failed => FailureOf(failed.Resource),
+        { Cause: ShortfallCause.Reserved } when status.Maintenance && IsPlanned(resource) => First("MK-MAINTENANCE"),
         { Cause: ShortfallCause.NodeLost } => First("MK-NODE-UNCLEAN"),
         { Cause: ShortfallCause.NodeUnavailable or ShortfallCause.Drained } away => AbsenceOf(away.Nodes),
         _ => null,
@@ -63,6 +67,8 @@ internal sealed class ProblemCauses(GetStatusResponse status, Plan? plan)
         && status.Nodes.All(node => node.Witness || clone.Nodes.Contains(node.Name) || AbsenceOf([node.Name]) is { }))
         ? AbsentHost
         : null;
+
+    private bool IsPlanned(string name) => Resources[name].Any(resource => resource.Verdict.Planned);
 
     private Problem? FailureOf(string name) => Find("MK-RESOURCE-FAILED", name) ?? Find("MK-RESOURCE-FAILURES", name);
 

@@ -37,14 +37,14 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
         var isFault = availability is not (Availability.Available or Availability.Stopped);
         var isTransient = isFault && status.Quorate && !_isAtRest && resource.State != RunState.Unclean
             && (last is not { Transient: false } || last.Availability != availability);
-        var isPlanned = availability == Availability.Down && (isTransient || _planned.AwaitsFirstPrimary(resource))
-            && _planned.Include(resource);
+        var isRequested = availability == Availability.Down && _planned.Include(resource);
+        isTransient |= isRequested && _planned.AwaitsFirstPrimary(resource);
         return new Verdict
         {
             Availability = availability,
             Reason = reason,
-            Transient = isTransient || isPlanned,
-            Planned = isPlanned,
+            Transient = isTransient,
+            Planned = isRequested && (isTransient || _planned.AwaitsOperator(resource)),
         };
     }
 

@@ -30,7 +30,7 @@ internal static class VerdictProblems
         return
         [
             .. status.Nodes.Select(node => OfNode(node, found[("Node", node.Name)])).OfType<Problem>(),
-            .. status.Resources.Select(resource => OfResource(resource, found)).OfType<Problem>(),
+            .. status.Resources.Select(resource => OfResource(resource, status, found)).OfType<Problem>(),
             .. from resource in status.Resources
                where resource.Verdict.Transient
                orderby resource.Verdict.Planned
@@ -49,7 +49,8 @@ internal static class VerdictProblems
         _ => new(Wording.NodeUnknown(node.Name, node.Verdict.Reason)) { Transient = node.Verdict.Transient },
     };
 
-    private static Problem? OfResource(ResourceStatus resource, ILookup<(string, string), Problem> found)
+    private static Problem? OfResource(
+        ResourceStatus resource, GetStatusResponse status, ILookup<(string, string), Problem> found)
     {
         var name = resource.Name;
         var reason = resource.Verdict.Reason;
@@ -57,6 +58,7 @@ internal static class VerdictProblems
         {
             Availability.Available or Availability.Stopped => null,
             _ when resource.Verdict.Transient => null,
+            _ when resource.Verdict.Planned => Wording.ResourceDownAsPlanned(name, reason, CommandsToEnd(status)),
             Availability.Down => Wording.ResourceDown(name, reason),
             _ when resource.Instances.Any(instance =>
                 found[("Node", instance.Node)].Any(problem => OfSilentNodes.Contains(problem.Code))) => null,
@@ -66,4 +68,11 @@ internal static class VerdictProblems
             _ => Wording.ResourceUnknown(name, reason),
         };
     }
+
+    private static IEnumerable<string> CommandsToEnd(GetStatusResponse status) =>
+        status.Maintenance ? ["mkctl maintenance off"]
+        : status.Nodes.All(node => node.Witness || node.State == NodeState.Offline) ? ["mkctl cluster start"]
+        : from node in status.Nodes
+          where node is { Standby: true } or { Witness: false, State: NodeState.Offline }
+          select $"mkctl {(node.Standby ? "unstandby" : "node up")} {node.Name}";
 }

@@ -160,7 +160,7 @@ internal static class Outages
     /// <summary>What is unknown counts as down, unless it was running when it was last seen.</summary>
     private static bool IsDown(ResourceStatus resource) => resource.EffectiveAvailability() switch
     {
-        Availability.Down => true,
+        Availability.Down => resource.Verdict is not { Planned: true, Transient: false },
         Availability.Unknown => resource.State != RunState.Started,
         _ => false,
     };
