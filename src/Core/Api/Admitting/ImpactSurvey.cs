@@ -2,6 +2,7 @@ using Microkernel.Api.Impacts;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.State;
 using Microkernel.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
 using MemberState = Microkernel.Node.V1.MemberState;
 
 namespace Microkernel.Api.Admitting;
@@ -50,20 +51,30 @@ internal sealed class ImpactSurvey(
         return [.. moves.Where((_, index) => lacks[index]).Select(origins => origins.Key)];
     }
 
-    /// <summary>The drill does not examine a drained node, so the agents are asked before services return.</summary>
+    /// <summary>
+    /// The drill examines no drained or banned node, and no edit that waits for the end of a maintenance. So the agents
+    /// are asked before services return or restart.
+    /// </summary>
     private async Task<List<TakeoverObstacle>> ObjectionsAsync(PlanComparison plans, CancellationToken ct)
     {
+        var endsLocation = plans.Before.OfKind(Kind.Location).Except(plans.After.OfKind(Kind.Location)).Any();
         var returns =
             from end in plans.Interruptions.Where(one => !one.IsOfRole)
             from start in plans.ArrivalsAfter(end)
-            where plans.Before.IsDrained(start.Node)
+            where start.Node == end.Node ? WasEditedWhileHeld(end) : plans.Before.IsDrained(start.Node) || endsLocation
             select (end.Resource, From: end.Node, To: start.Node);
         var found = await Task.WhenAll(returns.Take(OwnChecksMax).Select(async move =>
             await hosts.ObjectionAsync(move.To, move.Resource, ct) is [_, ..] reason
-            && await hosts.ObjectionAsync(move.From, move.Resource, ct) is ""
+            && (move.From == move.To || await hosts.ObjectionAsync(move.From, move.Resource, ct) is "")
                 ? new TakeoverObstacle { Resource = move.Resource, Node = move.To, Code = "MK-DRILL", Reason = reason }
                 : null));
         return [.. found.OfType<TakeoverObstacle>()];
+
+        // The hosts check the stored definition, which says nothing about one that this change brings.
+        bool WasEditedWhileHeld(Interruption end) => !plans.Before.IsManagedOn(end.Instance, end.Node)
+            && plans.Before.DeclarationOf(end.Instance) is { } old
+            && plans.After.DeclarationOf(end.Instance) is { } next
+            && plans.Before.FingerprintOf(old) == plans.After.FingerprintOf(next);
     }
 
     /// <summary>A repair counts at once.</summary>

@@ -16,7 +16,7 @@ internal sealed class BlockedTakeovers(PlanComparison change, Findings findings)
 
     public Impact? Of(Interruption end) => (
         from obstacle in Obstacles[end.Resource]
-        where obstacle.Node != end.Node || RestartNeedsConsent(end)
+        where obstacle.Node != end.Node || RestartNeedsConsent(end) || findings.Objections.Contains(obstacle)
         from arrival in change.ArrivalsAfter(end)
         where arrival.Node == obstacle.Node && !MayBeResolvedBefore(arrival, obstacle)
         select Describe(end, obstacle)).FirstOrDefault();

@@ -12,6 +12,6 @@ internal sealed record Findings(ClusterSnapshot Reported)
     /// <summary>The agents that were removed after the last probe.</summary>
     public IReadOnlyCollection<(string Node, string Agent)> MissingAgents { get; init; } = [];
 
-    /// <summary>What agents' own checks have just said on the nodes that return to service.</summary>
+    /// <summary>What agents' own checks have just said on the nodes where services return or restart.</summary>
     public IReadOnlyCollection<V1.TakeoverObstacle> Objections { get; init; } = [];
 }
