@@ -63,6 +63,29 @@ public static class Holds
     public static bool StaysDisabled(V1.Object manifest, V1.Object stored) =>
         On(stored).Except(On(manifest)).Contains("targetRole");
 
+    /// <summary>Finds the groups and members that are missing from manifests, and keep their objects stopped.</summary>
+    /// <param name="manifests">What is applied.</param>
+    /// <param name="stored">All objects afterwards.</param>
+    /// <returns>By the title of an applied object: its relatives that a command has disabled.</returns>
+    public static ILookup<string, string> DisabledRelatives(
+        IEnumerable<V1.Object> manifests, IReadOnlyCollection<V1.Object> stored)
+    {
+        var applied = manifests.Where(one => RoleOf(one) is not null).DistinctBy(one => one.Name())
+            .ToDictionary(one => one.Name());
+        var disabled = stored.Where(one => RoleOf(one) == TargetRole.Stopped && !applied.ContainsKey(one.Name())
+            && !one.Metadata.ManifestHolds.Contains("targetRole")).Select(one => one.Name()).ToHashSet();
+        return (
+            from whole in stored
+            from member in whole.Group?.Members ?? []
+            from pair in new (string Name, string Relative)[] { (member, whole.Name()), (whole.Name(), member) }
+            where disabled.Contains(pair.Relative)
+            let manifest = applied.GetValueOrDefault(pair.Name)
+            where manifest is not null && RoleOf(manifest) != TargetRole.Stopped
+            select (Title: manifest.Title(), pair.Relative)).ToLookup(one => one.Title, one => one.Relative);
+
+        static TargetRole? RoleOf(V1.Object one) => one.Resource?.TargetRole ?? one.Group?.TargetRole;
+    }
+
     /// <summary>Has an edit take over a hold that a manifest has set, so that no later manifest ends it.</summary>
     public static void TakeOver(V1.Object edited, string hold) =>
         edited.Metadata.Holds.Add(edited.Metadata.ManifestHolds.Intersect([hold]));

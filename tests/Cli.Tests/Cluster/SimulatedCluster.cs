@@ -19,6 +19,8 @@ public sealed class SimulatedCluster(ScriptedCluster server) : IAsyncDisposable
     {
         var cluster = new SimulatedCluster(await ScriptedCluster.StartAsync());
         cluster.Server.Otherwise = cluster.Hosts.Call;
+        // The hosts boot here, and not within the timeout of the first command.
+        cluster.Hosts.Rest();
         await cluster.PrepareAsync("standby n2");
         cluster.Hosts.Declare(objects);
         await cluster.PrepareAsync("unstandby n2");

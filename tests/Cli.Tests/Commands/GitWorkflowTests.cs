@@ -176,6 +176,21 @@ public class GitWorkflowTests
         Assert.Equal((ExitCodes.Ok, places), (run.ExitCode, cluster.Hosts.PlacesOf(resource)));
     }
 
+    [Theory]
+    [InlineData("site", "{ kind: Resource, metadata: { name: ip }, spec: { agent: 'model:plain' } }")]
+    [InlineData("web", "{ kind: Group, metadata: { name: site }, spec: { members: [ip, web] } }")]
+    public async Task WaitAndDiff_ItsGroupOrMemberIsDisabled_NameThat(string disabled, string manifests)
+    {
+        await using var cluster = await Office.AfterAsync($"disable {disabled}");
+
+        var wait = await RunAsync(cluster.Server, manifests, "apply --wait");
+        var diff = await RunAsync(cluster.Server, manifests, "diff --exit-code");
+
+        Assert.Equal((ExitCodes.Failed, ExitCodes.Different), (wait.ExitCode, diff.ExitCode));
+        Assert.Contains($"'mkctl enable {disabled}'", wait.Error, StringComparison.Ordinal);
+        Assert.Contains($"has disabled {disabled}", diff.Error, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Wait_TheStartFails_EndsWithWhatTheAgentSaid()
     {

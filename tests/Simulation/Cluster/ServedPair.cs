@@ -44,6 +44,9 @@ public sealed class ServedPair : IDisposable
     /// <summary>Cuts the power of n2, and waits until n1 has taken over.</summary>
     public void LoseSecondHost() => Do(stage => stage.Break("n2").Wait(90).Rest());
 
+    /// <summary>Cuts the power of n2, whose fence device fails, so that n1 has no quorum.</summary>
+    public void LoseQuorum() => Do(stage => stage.Then("FenceDevice power = agent: fence_dead").Break("n2").Wait(15));
+
     /// <summary>Calls the core of n1.</summary>
     public IMessage Call(IMessage request) =>
         Do(stage => stage.Script.Ask(stage["n1"], core => AnswerAsync(core, request)));
@@ -69,6 +72,7 @@ public sealed class ServedPair : IDisposable
         RestartRequest one => await core.Operations.Restart(one, Script.Call),
         CancelRequest one => await core.Operations.Cancel(one, Script.Call),
         SetStandbyRequest one => await core.Operations.SetStandby(one, Script.Call),
+        FenceRequest one => await core.Operations.Fence(one, Script.Call),
         SetLeaveRequest one => await core.Operations.SetLeave(one, Script.Call),
         _ => throw new Grpc.Core.RpcException(new(Grpc.Core.StatusCode.Unimplemented, request.Descriptor.Name)),
     };

@@ -90,7 +90,8 @@ internal sealed class ApplyCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.Failed, $"The manifests are accepted, but a command has disabled {string.Join(", ", names)}.",
-                $"Run 'mkctl enable {string.Join(' ', names)}', or give targetRole a value in the manifest.");
+                $"Run 'mkctl enable {string.Join(' ', names)}', or give targetRole a value in the manifest. "
+                + "If its group or a member is disabled, the warning above names that.");
         }
     }
 }

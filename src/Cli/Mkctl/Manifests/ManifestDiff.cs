@@ -30,11 +30,16 @@ internal static class ManifestDiff
         session.Print(
             new AuditRecord { Changes = { changes } }, changes.Select(change => (change.New ?? change.Old).Title()),
             () => changes.ForEach(change => Show(session, change, resealed)));
-        var disabled = manifests.Select(m => m.Object)
-            .Where(one => Holds.StaysDisabled(one, AsApplied(one, declared.GetValueOrDefault(one.Title())).New))
-            .ToList();
-        disabled.ForEach(one => session.Remark(
-            $"{one.Title()} stays disabled by a command, although its manifest does not say so.", Tone.Warning));
+        var objects = manifests.Select(m => m.Object).ToList();
+        List<string> disabled =
+        [
+            .. from one in objects
+               where Holds.StaysDisabled(one, AsApplied(one, declared.GetValueOrDefault(one.Title())).New)
+               select $"{one.Title()} stays disabled by a command, although its manifest does not say so.",
+            .. from relatives in Holds.DisabledRelatives(objects, declared.Values)
+               select $"{relatives.Key} does not run as declared: a command has disabled {relatives.First()}.",
+        ];
+        disabled.ForEach(line => session.Remark(line, Tone.Warning));
         if (changes.Count + disabled.Count == 0 && session.IsForPeople)
         {
             session.Remark("The cluster's configuration matches the manifests.");

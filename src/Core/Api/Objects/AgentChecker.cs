@@ -29,10 +29,12 @@ internal sealed class AgentChecker(
     /// Finds what the agents refuse. Where no driver of this node runs such agents, as on a bare witness, this node
     /// cannot tell, and says so in a warning. So is an agent that only others have.
     /// </summary>
-    public async Task<(IReadOnlyList<FieldProblem> Problems, IReadOnlyList<V1.FieldWarning> Warnings)> CheckAsync(
+    public async Task<AgentFindings> CheckAsync(
         ClusterSnapshot snapshot, IEnumerable<Object> changed, bool strict, bool force, CancellationToken ct)
     {
         var problems = new List<FieldProblem>();
+        var forcible = new List<FieldProblem>();
+        var risks = new List<string>();
         var warnings = new List<V1.FieldWarning>();
         var accepted = new List<(DriverConnection Driver, Object Resource)>();
         // The resource, its Secrets, or the group that clones it, may be declared by this very change.
@@ -65,19 +67,20 @@ internal sealed class AgentChecker(
                 {
                     if (strict && objection.Everywhere)
                     {
-                        problems.Add(Field(resource, objection));
+                        forcible.Add(Field(resource, objection));
+                        continue;
                     }
-                    else if (!force && WouldRestart(after, resource)
+
+                    warnings.Add(resource.Warning(
+                        $"{resource.Resource.Agent} would not start it on {self.Node}: {objection.Message}"));
+                    if (WouldRestart(after, resource)
                         && (objection.Everywhere || await IsCausedByEditAsync(snapshot, resource, changed, ct)))
                     {
-                        var reason = $"{objection.Message.TrimEnd('.')}; it would be stopped and could not start "
-                            + "again. If its agent is mistaken, use --force";
-                        problems.Add(Field(resource, new ParameterProblem(objection) { Message = reason }));
-                    }
-                    else
-                    {
-                        warnings.Add(resource.Warning(
-                            $"{resource.Resource.Agent} would not start it on {self.Node}: {objection.Message}"));
+                        var fault = objection.Message.TrimEnd('.');
+                        var reason = $"{fault}; it would be stopped and could not start again. "
+                            + "If its agent is mistaken, use --force";
+                        risks.Add($"{resource.Name()} would be stopped and could not start again: {fault}");
+                        forcible.AddRange(force ? [] : [Field(resource, new(objection) { Message = reason })]);
                     }
                 }
             }
@@ -89,7 +92,7 @@ internal sealed class AgentChecker(
             Take(await AskAsync(device, snapshot, given, ct));
         }
 
-        return (problems, warnings);
+        return new(problems, forcible, risks, warnings);
 
         void Take(IReadOnlyList<(FieldProblem Problem, bool Warning)> found)
         {

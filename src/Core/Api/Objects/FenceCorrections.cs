@@ -29,7 +29,7 @@ internal sealed class FenceCorrections(
     /// <summary>Whether a request can only be carried out in this way.</summary>
     public bool Takes(ApplyRequest request) => quorum is { HasQuorum: false, Pair.Other: var other }
         && peers.Find(other)?.Change is not { State: Driver.V1.PeerState.Heard, CoreAttached: true, Deaf: false }
-        && request is { DryRun: false, Prune.Count: 0 } && request.Objects.All(IsOfFencing);
+        && request.Prune.Count == 0 && request.Objects.All(IsOfFencing);
 
     /// <exception cref="RpcException">UNAVAILABLE: it would switch something else.</exception>
     public Task<ApplyResponse> KeepAsync(ApplyRequest request, AuditRecord? audit, CancellationToken ct) =>
@@ -47,9 +47,14 @@ internal sealed class FenceCorrections(
                     + "Change only the password, or switch the host off by hand and use 'mkctl fence confirm'");
             }
 
-            _pending = (all, audit);
-            devices.Corrections = all.Objects.ToDictionary(ObjectCodec.Key, one => after.Objects[ObjectCodec.Key(one)]);
-            Wake();
+            if (!request.DryRun)
+            {
+                _pending = (all, audit);
+                devices.Corrections = all.Objects.Select(ObjectCodec.Key)
+                    .ToDictionary(key => key, key => after.Objects[key]);
+                Wake();
+            }
+
             return new ApplyResponse
             {
                 Results = { answer.Results.Take(request.Objects.Count) },

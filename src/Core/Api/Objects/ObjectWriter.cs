@@ -63,7 +63,8 @@ internal sealed class ObjectWriter(
     {
         for (var attempt = 0; attempt < TriesMax; attempt++)
         {
-            var snapshot = tracker.Current;
+            // Without a quorum, a dry run fails as the write would.
+            var snapshot = dryRun ? await writer.ReadBarrierAsync(ct) : tracker.Current;
             var change = await prepare(snapshot);
             var admitted = change.Writes.Count == 0
                 ? new([])
@@ -119,6 +120,7 @@ internal sealed class ObjectWriter(
         var gone = prunedKeys.Where(after.Remove).Select(key => snapshot.Objects[key]).ToList();
         response.Results.Add(request.Prune.Select(one =>
             new ApplyResult { Object = one, Change = ApplyResult.Types.Change.Deleted }));
+        AddDisabledRelatives(response, request.Objects, [.. after.Values]);
         var heirs = InheritedHolds.PassOn(snapshot, after, request.Objects);
         response.FieldWarnings.Add(heirs.Select(InheritedHolds.WarningOf));
         changed = [.. heirs.UnionBy(changed, ObjectCodec.Key)];
@@ -141,13 +143,9 @@ internal sealed class ObjectWriter(
         changed.ForEach(one => FixedFields.Check(snapshot.Find(one.SpecCase, one.Name()), one, planned.Agents));
         changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
         response.FieldWarnings.Add(WarningsOf(snapshot, planned));
-        var (refused, doubts) = await agents.CheckAsync(snapshot, changed, request.Strict, request.Force, ct);
-        if (refused.Count > 0)
-        {
-            throw ValidationErrors.Exception(refused);
-        }
-
-        response.FieldWarnings.Add(doubts);
+        var found = await agents.CheckAsync(snapshot, changed, request.Strict, request.Force, ct);
+        await RefuseAsync(found, snapshot, changes, ct);
+        response.FieldWarnings.Add(found.Warnings);
         response.FieldWarnings.Add(request.DryRun
             ? Warnings.ByField([.. after.Values], planned.Agents)
             : Warnings.OfChange(snapshot.Objects.Values, [.. after.Values], request.Objects, planned.Agents));
@@ -156,9 +154,40 @@ internal sealed class ObjectWriter(
         {
             Revision = revision,
             Obstacles = { AppliedObstacles.Find(request.Objects, planned, admitted.Plan ?? plans.TryPlan(planned)) },
-            Assessment = admitted.Assessment,
+            Assessment = found.Risks.Count == 0
+                ? admitted.Assessment
+                : new(admitted.Assessment ?? new()) { AcceptedRisks = { found.Risks } },
             AllPlaced = admitted.Plan?.Notices.All(notice => notice.Code != "no-node") == true,
         });
+    }
+
+    /// <summary>A refusal that force would override also names all else that force would accept.</summary>
+    private async Task RefuseAsync(
+        AgentFindings found, ClusterSnapshot snapshot, List<RequestOp> writes, CancellationToken ct)
+    {
+        if (found.Problems.Count > 0)
+        {
+            throw ValidationErrors.Exception([.. found.Forcible, .. found.Problems]);
+        }
+
+        if (found.Forcible is [var first, ..])
+        {
+            var forced = await admission.AdmitAsync(snapshot, writes, force: true, ct);
+            var others = (forced.Assessment?.AcceptedRisks ?? [])
+                .Select(risk => first with { Path = "spec", Message = $"--force would also accept that {risk}" });
+            throw ValidationErrors.Exception([.. found.Forcible, .. others]);
+        }
+    }
+
+    private static void AddDisabledRelatives(ApplyResponse response, IList<Object> applied, List<Object> after)
+    {
+        var relatives = Holds.DisabledRelatives(applied.Where(one => one.Metadata?.Revision is null or 0), after);
+        foreach (var (wanted, result) in applied.Zip(response.Results))
+        {
+            result.StaysDisabled |= relatives.Contains(wanted.Title());
+            response.FieldWarnings.Add(relatives[wanted.Title()].Select(name => FieldWarnings.General(
+                $"{wanted.Title()} does not run as declared until 'mkctl enable {name}'")));
+        }
     }
 
     private static ObjectChange<DeleteResponse> PrepareDeletion(

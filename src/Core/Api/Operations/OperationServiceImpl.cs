@@ -308,6 +308,13 @@ internal sealed class OperationServiceImpl(
             request.Force = IsForced(leave, context);
         }
 
+        // Without a quorum these calls fail. A leave and a fencing have ways of their own.
+        if (request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0
+            || request is { CheckedRestart: not null } or { CheckedRemoval: not null })
+        {
+            await writer.ReadBarrierAsync(context.CancellationToken);
+        }
+
         var plan = await forecast.PlanAsync(request, context.CancellationToken);
         if (request is { Goal: not null, Assess: false } && plan.Obstacles.Count == 0)
         {

@@ -84,7 +84,13 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
         _ => _status.Of(goal.Storage?.Names() ?? goal.Resources.Names),
     };
 
-    private bool IsInterrupted(string resource) => now.InterruptionsOf(resource, goal.Revision).Any();
+    private bool IsInterrupted(string resource) =>
+        now.InterruptionsOf(resource, goal.Revision).Any() || FailsToReturn(resource);
+
+    /// <summary>A node that returns answers for what its drain has stopped.</summary>
+    private bool FailsToReturn(string resource) => goal.Nodes is { } nodes && !nodes.Target.Empties()
+        && now.InterruptionsOf(resource, revision: 1).Intersect(now.FailuresOf(resource, goal.Revision))
+            .Any(nodes.Includes);
 
     /// <summary>Admission has announced or refused the stops for a drained host and for lack of room.</summary>
     private bool IsDownUnasked(ResourceStatus resource) =>

@@ -32,6 +32,12 @@ internal sealed record Observation(ClusterSnapshot Snapshot, Outlook Outlook, Pl
             && Outlook.ActionsOf(resource).Any(one => one.Node == copy.Node && one.Operation is "stop" or "demote"))
         select copy.Node;
 
+    /// <summary>The nodes on which a resource has failed since a revision.</summary>
+    public IEnumerable<string> FailuresOf(string resource, long revision) =>
+        from copy in _records.Value[resource]
+        where copy.Record.LookedRevision >= revision && copy.Record.Failures > 0
+        select copy.Node;
+
     /// <summary>The nodes that have acted on a resource since a revision.</summary>
     public IEnumerable<string> ActorsOn(string resource, long revision) =>
         _records.Value[resource].Where(copy => copy.Record.LookedRevision >= revision).Select(copy => copy.Node);

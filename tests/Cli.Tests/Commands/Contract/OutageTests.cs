@@ -1,3 +1,4 @@
+using Microkernel.Cli.Tests.Cluster;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Commands.Contract;
@@ -32,6 +33,17 @@ public class OutageTests
     }
 
     [Fact]
+    public async Task Fence_OfTheOnlyHostOfAPinnedService_IsNoDrainAndNeedsForce()
+    {
+        await using var cluster = await Office.AfterAsync("ban mail n1");
+
+        var run = await cluster.RunAsync("fence n2 --yes");
+
+        Assert.Equal((ExitCodes.Refused, "n2"), (run.ExitCode, cluster.Hosts.PlacesOf("mail")));
+        Assert.Contains("mail would be stopped", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Wait_BesideAnUnrelatedSlowStart_EndsFirst()
     {
         await using var cluster = await Office.AfterAsync("disable mail");
@@ -49,6 +61,81 @@ public class OutageTests
         await using var cluster = await Office.AfterAsync("unmanage mail; standby n2");
 
         Assert.Matches("(?s)mail stays on n1.*web would be stopped", (await cluster.RunAsync("standby n1")).Error);
+    }
+
+    [Fact]
+    public async Task Edit_ThatItsAgentRejects_NamesTheOtherRisksOfTheManifestToo()
+    {
+        await using var cluster = await Office.AfterAsync("ban site n2");
+        var manifests = new Surroundings
+        {
+            Input = """
+                { kind: Resource, metadata: { name: mail }, spec: { agent: 'model:plain', parameters: { installed-on: x } } }
+                ---
+                { kind: Location, metadata: { name: away }, spec: { resource: site, node: n1, score: -INFINITY } }
+                """,
+        };
+        string[] apply = ["apply", "-f", "-", "--server", cluster.Server.Address];
+
+        var refused = await CommandRun.StartAsync(manifests, apply);
+        var forced = await CommandRun.StartAsync(manifests, [.. apply, "--force"]);
+
+        Assert.Matches("(?s)mail.*not installed.*--force would also accept that ip", refused.Error);
+        Assert.Matches("(?s)forced: ip.*forced: mail would be stopped", forced.Error);
+        Assert.Equal((ExitCodes.Refused, ExitCodes.Ok), (refused.ExitCode, forced.ExitCode));
+    }
+
+    [Fact]
+    public async Task Ban_ThatEndsForAHostWhereTheAgentsCheckFails_NeedsForce()
+    {
+        await using var cluster = await Office.AfterAsync();
+        cluster.Hosts.Declare("Resource app = parameters: { installed-on: n2 }; "
+            + "Location away = resource: app, node: n1, score: -INFINITY; "
+            + "Location home = resource: app, node: n1, score: INFINITY");
+
+        var run = await cluster.RunAsync("delete location/away");
+
+        Assert.Equal((ExitCodes.Refused, "n2"), (run.ExitCode, cluster.Hosts.PlacesOf("app")));
+        Assert.Contains("not installed", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Maintenance_ThatEndsAfterAnEditWhichItsAgentRejects_NeedsForce()
+    {
+        await using var cluster = await Office.AfterAsync("maintenance on");
+        cluster.Hosts.Declare("Resource mail = parameters: { installed-on: nowhere }");
+
+        var run = await cluster.RunAsync("maintenance off");
+
+        Assert.Equal((ExitCodes.Refused, "n1"), (run.ExitCode, cluster.Hosts.PlacesOf("mail")));
+        Assert.Contains("not installed", run.Error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("standby n1", "unstandby n1")]
+    [InlineData("node down n1", "node up n1")]
+    [InlineData("cluster stop", "cluster start")]
+    public async Task Wait_ForAHostWhosePinnedServiceFailsToReturn_SaysSo(string drain, string command)
+    {
+        await using var cluster = await Office.AfterAsync($"ban mail n2; {drain} --wait");
+        cluster.Hosts.Failing.Add("start mail@n1");
+
+        var run = await cluster.RunAsync($"{command} --wait");
+
+        Assert.Contains("mail did not come back", run.Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Failed, run.ExitCode);
+    }
+
+    [Theory]
+    [InlineData("disable mail")]
+    [InlineData("standby n1")]
+    [InlineData("move mail n2")]
+    public async Task DryRun_WithoutAQuorum_FailsLikeTheCommand(string command)
+    {
+        await using var cluster = await Office.AfterAsync();
+        cluster.Hosts.LoseQuorum();
+
+        Assert.Equal(ExitCodes.Unreachable, (await cluster.RunAsync($"{command} --dry-run")).ExitCode);
     }
 
     [Fact]

@@ -18,8 +18,11 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
     private readonly HashSet<(object Core, string Resource)> _looked = [];
     private readonly Dictionary<string, Task<ExecuteResponse>> _known = [];
 
+    /// <summary>The parameter "installed-on" names the only host on which the agent's own check passes.</summary>
     public override Task<ValidateResponse> Validate(ValidateRequest request, ServerCallContext context) =>
-        Task.FromResult(new ValidateResponse());
+        Task.FromResult(request.RunAgent && request.Parameters.GetValueOrDefault("installed-on", host.Name) != host.Name
+            ? new ValidateResponse { Problems = { new ParameterProblem { Message = "it is not installed" } } }
+            : new ValidateResponse());
 
     public override async Task<ExecuteResponse> Execute(ExecuteRequest request, ServerCallContext context)
     {
