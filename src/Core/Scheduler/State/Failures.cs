@@ -16,6 +16,9 @@ internal static class Failures
     /// <summary>The delay before a retry doubles this many times, up to 16 minutes.</summary>
     private const int Doublings = 6;
 
+    /// <summary>After this many failures, a guest whose host is going down is stopped and started instead.</summary>
+    private const int MigrationsMax = 3;
+
     /// <summary>Marks a node for fencing or standby where the on-fail policy of a failure demands it.</summary>
     public static void ApplyToNodes(ClusterState state, Instance instance)
     {
@@ -171,6 +174,10 @@ internal static class Failures
                 instance.RoleBans = instance.RoleBans.With(
                     node.Index, new Reason(ReasonKind.PromotionRetriedLater) { Time = retry });
                 break;
+            // A host that is going down cannot wait for the pause, and the alternative is a restart.
+            case Operation.MigrateTo when seen is { State: ObservedState.Started, FailureCount: < MigrationsMax }
+                && node.Seen.Leaving && !RestartsUnmigrated(instance):
+                break;
             case Operation.MigrateTo when seen.State == ObservedState.Started && !node.Seen.Leaving
                 && HasCompanions(instance):
             case Operation.MigrateTo or Operation.MigrateFrom when state.IsAhead(retry):
@@ -195,13 +202,15 @@ internal static class Failures
 
         var node = state.Nodes[instance.Active.First];
         var goesDown = node.Seen.Leaving || node.StandbyReason?.Kind == ReasonKind.DrainedForFencing;
-        var mayRestart = goesDown || instance.Declared.Spec.Operations.Any(
-            operation => operation is { Operation: Operation.MigrateTo, OnFail: not OnFail.Unspecified });
+        var mayRestart = goesDown || RestartsUnmigrated(instance);
         if (!mayRestart && instance.On(node.Index).LastFailure is { Operation: Operation.MigrateTo })
         {
             instance.Frozen = instance.Frozen.With(node.Index, node.Because(ReasonKind.MigrationFailed));
         }
     }
+
+    private static bool RestartsUnmigrated(Instance instance) => instance.Declared.Spec.Operations.Any(
+        operation => operation is { Operation: Operation.MigrateTo, OnFail: not OnFail.Unspecified });
 
     /// <summary>Whether each attempt to migrate it would stop another resource that has to move with it.</summary>
     private static bool HasCompanions(Instance instance) => instance.Declared.Followers.Any(link =>
