@@ -12,6 +12,7 @@ public static class JobTitles
         { Rebalance: not null } => "rebalance",
         { DestroyVolume: { } destroy } => $"destroy the volume {destroy.Volume}",
         { ReplaceDisk: { } replace } => $"replace a disk of {replace.Pool}",
+        { RevertGuest: { } revert } => $"put the guest {revert.Guest} back to a backup",
         { RepairArray: { } repair } => $"repair the array {repair.Resource}",
         _ => "work of a later version",
     };

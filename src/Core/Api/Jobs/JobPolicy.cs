@@ -28,7 +28,7 @@ internal static class JobPolicy
         var mistake = spec switch
         {
             null or { WorkCase: JobSpec.WorkOneofCase.None } =>
-                "spec: none: expected patch, rebalance, destroy_volume, replace_disk or repair_array",
+                "spec: none: expected patch, rebalance, destroy_volume, replace_disk, repair_array or revert_guest",
             { PhaseTimeout: { Seconds: < 0 or > TimeoutSecondsMax } or { Nanos: < 0 or > 999_999_999 } } =>
                 $"spec.phase_timeout: '{spec.PhaseTimeout.Seconds}s': expected 0s to 365 days",
             { Patch.Command: [] or ["", ..] } => "spec.patch.command: none: expected a program and its arguments",
@@ -91,5 +91,6 @@ internal static class JobPolicy
 
     /// <summary>Null for the jobs that move services, which concern the whole cluster.</summary>
     private static string? SubjectOf(JobSpec spec) =>
-        spec.DestroyVolume?.Volume ?? spec.ReplaceDisk?.Pool ?? spec.RepairArray?.Resource;
+        spec.DestroyVolume?.Volume ?? spec.ReplaceDisk?.Pool ?? spec.RepairArray?.Resource
+        ?? spec.RevertGuest?.Guest;
 }

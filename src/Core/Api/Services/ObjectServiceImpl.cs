@@ -18,7 +18,7 @@ namespace Microkernel.Api.Services;
 /// <summary>Applies, reads and deletes objects.</summary>
 internal sealed class ObjectServiceImpl(
     ClusterTracker tracker, ObjectWriter writer, ResourceRenamer renamer, DrillWarnings drill, AuditTrail trail,
-    ManifestParser manifests, FenceCorrections corrections)
+    ManifestParser manifests, FenceCorrections corrections, GuestEdits guests)
     : ObjectService.ObjectServiceBase
 {
     public override async Task<ApplyResponse> Apply(ApplyRequest request, ServerCallContext context)
@@ -37,6 +37,13 @@ internal sealed class ObjectServiceImpl(
             var kept = await corrections.KeepAsync(request, trail.Begin(context, "", ""), context.CancellationToken);
             AuditInterceptor.MarkWritten(context);
             return kept;
+        }
+
+        if (await guests.CheckAsync(request, context.CancellationToken) is [_, ..] objections)
+        {
+            // Any other refusal is more to the point.
+            await writer.ApplyAsync(new(request) { DryRun = true }, audit: null, context.CancellationToken);
+            throw ValidationErrors.Exception(objections);
         }
 
         Plan? plan = null;

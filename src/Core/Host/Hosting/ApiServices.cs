@@ -12,6 +12,7 @@ using Microkernel.Api.Operations;
 using Microkernel.Api.Planning;
 using Microkernel.Api.Probes;
 using Microkernel.Api.Security;
+using Microkernel.Api.Services;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Api.Waiting;
 using Microkernel.Api.WebConsole;
@@ -74,5 +75,6 @@ internal static class ApiServices
             .AddAlias<IReportSource, HostHealthMonitor>();
         services.AddSingleton<SupersededHosts>().AddAlias<IReportSource, SupersededHosts>();
         services.AddSingleton<ConsoleFiles>();
+        services.AddSingleton<GuestDrivers>().AddSingleton<GuestEdits>();
     }
 }
