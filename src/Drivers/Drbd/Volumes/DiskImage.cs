@@ -9,10 +9,20 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 /// <param name="SizeMiB">Of the disk that it holds, rounded up.</param>
 internal sealed record DiskImage(string Path, string Format, long SizeMiB)
 {
-    private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", TimeSpan.FromDays(1));
+    private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", TimeSpan.FromDays(1))
+    {
+        EndsWithDriver = true,
+    };
 
+    /// <summary>Checks an image. A backup that it belongs to is pinned first.</summary>
     public static async Task<DiskImage> ReadAsync(string path, CancellationToken deadline)
     {
+        if (new FileInfo(path) is { Exists: true } file && IsOfBackup(file))
+        {
+            BackupFiles.TryPin(file.DirectoryName!);
+            RequireLength(file);
+        }
+
         var image = File.Exists(path)
             ? Read(path, await QemuImg.RunAsync(deadline, "info", "--output=json", path))
             : throw new ResourceActionException($"there is no file {path}");
@@ -42,14 +52,24 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
 
         // The check accepts a file that ends within its last cluster, as an image without data does.
         using var found = JsonDocument.Parse(check.StandardOutput);
-        var stored = (FileInfo?)file.ResolveLinkTarget(returnFinalTarget: true) ?? file;
         return !found.RootElement.TryGetProperty("allocated-clusters", out _)
             || found.RootElement.TryGetProperty("compressed-clusters", out _)
-            || stored.Length >= found.RootElement.GetProperty("image-end-offset").GetInt64();
+            || BackupFiles.LengthOf(Path) >= found.RootElement.GetProperty("image-end-offset").GetInt64();
+    }
+
+    /// <summary>Nothing in a compressed image says where its last cluster ends.</summary>
+    private static void RequireLength(FileInfo image)
+    {
+        var bytes = BackupFiles.LengthOf(image.FullName);
+        if (BackupFiles.LengthsIn(image.DirectoryName!).TryGetValue(image.Name, out var written) && bytes != written)
+        {
+            throw new ResourceActionException(
+                $"{image.FullName} is damaged or cut short: it has {bytes} bytes, and its backup wrote {written}");
+        }
     }
 
     private static bool IsOfBackup(FileInfo image) =>
-        image.Extension == ".qcow2" && File.Exists($"{image.DirectoryName}/manifest.json");
+        image.Extension == ".qcow2" && File.Exists($"{image.DirectoryName}/{BackupFiles.Manifest}");
 
     private static bool HasOnlyExtentsIn(string path, JsonElement info) =>
         info.TryGetProperty("format-specific", out var more) && more.GetProperty("data").GetProperty("extents")

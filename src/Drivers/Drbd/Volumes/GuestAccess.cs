@@ -42,9 +42,14 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
     public static bool CanHandOver(DrbdState state) =>
         state.IsConnected && (state.IsPrimary ? state.Replications.Any(peer => peer.IsCurrent) : state.IsUpToDate);
 
-    /// <summary>Writes the hook, unless it names this program already.</summary>
-    public void Offer()
+    /// <summary>Writes the hook unless it names this program already, and a link to this host's copy.</summary>
+    public void Offer(string disk)
     {
+        if (new FileInfo(PathOf("copy")).LinkTarget is null)
+        {
+            TryLink(PathOf("copy"), disk);
+        }
+
         string[] words =
         [
             ProgramReplacement.OwnPath, Command, parts.Client, parts.StateFolder, parts.DataFolder,
@@ -77,13 +82,26 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
     }
 
     public void Withdraw() => Array.ForEach(
-        [PathOf("hook"), PathOf("open"), PathOf("shared"), PathOf("guest"), PathOf("obstacle")], File.Delete);
+        [PathOf("hook"), PathOf("open"), PathOf("shared"), PathOf("guest"), PathOf("obstacle"), PathOf("copy")],
+        File.Delete);
 
     /// <summary>Forbids a second primary, even if the peer has allowed it: DRBD passes that setting on.</summary>
     public async Task ForbidSecondPrimaryAsync(CancellationToken deadline)
     {
         using var turn = await VolumeLock.TakeAsync(PathOf("lock"), deadline);
         await EndSharingAsync(deadline);
+    }
+
+    private static void TryLink(string path, string target)
+    {
+        try
+        {
+            File.CreateSymbolicLink(path, target);
+        }
+        catch (IOException)
+        {
+            // Only the backup of a stopped guest needs it, and the next monitor tries again.
+        }
     }
 
     private async Task EndSharingAsync(CancellationToken deadline)

@@ -71,7 +71,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
         if (volume.IsForGuest && setup.Session.IsActive)
         {
-            new GuestAccess(parts, resource).Offer();
+            new GuestAccess(parts, resource).Offer(volume.Disk);
         }
 
         return await replication.ExecuteAsync(operation, resource, cancellationToken);

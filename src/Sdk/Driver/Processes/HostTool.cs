@@ -15,11 +15,20 @@ public sealed class HostTool(string name, string package, TimeSpan timeout)
     /// <summary>Lines of a program's last words that are shown: many say the cause before the last.</summary>
     private const int WordsLinesMax = 3;
 
+    /// <summary>Kills its own process group once the program or the process "$0" has ended.</summary>
+    private const string Leash = """
+        (while kill -0 "$0" && kill -0 $$; do sleep 1; done; kill -KILL 0) >/dev/null 2>&1 &
+        exec "$@"
+        """;
+
     /// <summary>The program's name.</summary>
     public string Name => name;
 
     /// <summary>Values that are masked in its last words.</summary>
     public IEnumerable<string> Secrets { get; init; } = [];
+
+    /// <summary>Whether it is killed when the driver ends, however that happens, instead of running on.</summary>
+    public bool EndsWithDriver { get; init; }
 
     /// <summary>What is missing for it to run, for people; null when it is there.</summary>
     public string? Problem =>
@@ -41,15 +50,18 @@ public sealed class HostTool(string name, string package, TimeSpan timeout)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(deadline);
         limit.CancelAfter(timeout);
+        var path = ToolEnvironment.Find(name)
+            ?? throw new ResourceActionException(Outcome.FailedHere, Problem!) { NotInstalled = true };
         ToolResult result;
         try
         {
             result = await Tool.RunAsync(
                 new ToolRun
                 {
-                    Path = ToolEnvironment.Find(name)
-                        ?? throw new ResourceActionException(Outcome.FailedHere, Problem!) { NotInstalled = true },
-                    Arguments = arguments,
+                    Path = EndsWithDriver ? "/bin/sh" : path,
+                    Arguments = EndsWithDriver
+                        ? ["-c", Leash, $"{Environment.ProcessId}", path, .. arguments]
+                        : arguments,
                     SeparateOutput = true,
                     Secrets = Secrets,
                 },
