@@ -23,18 +23,31 @@ public sealed class GuestHardwareTests : IClusterReader
         Assert.Equal((machine, "Haswell-noTSX,+md-clear"), (guest["machine"], guest["cpu-model"]));
         Assert.Equal(state, guest.GetValueOrDefault("state-volume"));
         Assert.Contains("backup-series", guest);
+        Assert.Equal("false", guest["sleep"]);
     }
 
     [Theory]
     [InlineData("", "address backup-directory backup-series bridges cpu-model instance-id machine memory volumes")]
-    [InlineData("copy", "backup-series cpu-model machine memory volumes")]
-    [InlineData("web", "backup-series cpu-model machine memory volumes")]
+    [InlineData("copy", "backup-series cpu-model instance-id machine memory volumes")]
+    [InlineData("web", "backup-series cpu-model instance-id machine memory volumes")]
     public async Task RestoredGuest_KeepsItsHardware_AndItsIdentityOnlyIfNoNameIsGiven(string name, string parameters)
     {
         var guest = await ExpandAsync(new() { RestoredGuest = new() { Backup = "/b", Pool = "fast", Name = name } });
 
         Assert.Equal(parameters, string.Join(' ', guest.Keys.Order()));
         Assert.Equal("pc-i440fx-2.12", guest["machine"]);
+    }
+
+    [Fact]
+    public async Task Copies_UnderTheOriginalsName_EachGetTheirOwnMacAddresses()
+    {
+        var recipe = new RestoredGuestRecipe { Backup = "/b", Pool = "fast", Name = "web", Bridges = { "br0" } };
+
+        var first = await ExpandAsync(new() { RestoredGuest = recipe });
+        var second = await ExpandAsync(new() { RestoredGuest = recipe });
+
+        Assert.Matches("^02(:[0-9a-f]{2}){5}$", first["mac-addresses"]);
+        Assert.NotEqual(first["mac-addresses"], second["mac-addresses"]);
     }
 
     Task<IReadOnlyList<V1.Object>> IClusterReader.ListAsync(CancellationToken cancellation) =>

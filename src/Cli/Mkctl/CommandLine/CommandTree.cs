@@ -135,7 +135,10 @@ internal static class CommandTree
         });
         root.Add(new Command("vm", "Guests on volumes; see also 'mkctl create vm'.")
         {
+            new VmListCommand(environment),
             new VmConsoleCommand(environment),
+            VmPowerCommand.PowerOff(environment),
+            VmPowerCommand.Reset(environment),
             new VmAddDiskCommand(environment),
             new VmDeleteCommand(environment),
         });

@@ -69,6 +69,7 @@ internal static class LargeCommands
         Group("vm").Add(new VmBackupCommand(environment));
         Group("vm").Add(new VmBackupsCommand(environment));
         Group("vm").Add(new VmRestoreCommand(environment));
+        Group("vm").Add(new VmRevertCommand(environment));
 
         Command Group(string name) => root.Subcommands.Single(command => command.Name == name);
     }

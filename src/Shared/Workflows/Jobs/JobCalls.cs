@@ -54,6 +54,9 @@ public abstract class JobCalls
     internal Task<ApplyResponse> ApplyAsync(V1.Object changed) =>
         ChangeAsync((core, options) => Objects(core).ApplyAsync(new() { Objects = { changed } }, options));
 
+    internal Task<ApplyResponse> ApplyAsync(ApplyRequest request) =>
+        ChangeAsync((core, options) => Objects(core).ApplyAsync(request, options));
+
     internal Task DeleteAsync(IEnumerable<V1.Object> objects) => ChangeAsync((core, options) =>
         Objects(core).DeleteAsync(new() { Objects = { objects.Select(one => one.Reference()) } }, options));
 

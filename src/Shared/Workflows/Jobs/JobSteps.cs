@@ -21,6 +21,7 @@ internal abstract class JobSteps
         JobSpec.WorkOneofCase.DestroyVolume => new DestroyVolumeSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.ReplaceDisk => new ReplaceDiskSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.RepairArray => new RepairArraySteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.RevertGuest => new RevertGuestSteps(job, calls).TakeAsync(),
         _ => Task.FromResult(Unknown),
     };
 

@@ -43,10 +43,10 @@ internal static class NewGuest
         if (await GuestHardware.FixAsync(recipe.Name, parameters, nodes, cluster, cancellation))
         {
             parameters.TryAdd("profile", "linux");
+            parameters["sleep"] = "false";
             GuestBackups.BeginSeries(parameters, storage.Status);
             objects[0].Resource.Parameters.MergeFrom(parameters);
         }
-
 
         var images = new HostImages(cluster, storage.PoolNamed(recipe.Disks[0].Pool));
         if (recipe.Iso.Length > 0)

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microkernel.Model;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
@@ -19,7 +20,7 @@ internal static class RestoredGuest
     {
         var pool = storage.PoolNamed(recipe.Pool);
         storage.RequireDriver("libvirt", pool.Nodes);
-        var (node, backup) = await FindAsync(recipe.Backup, pool, cluster, cancellation);
+        var (node, backup) = await GuestBackups.FindAsync(recipe.Backup, pool, cluster, cancellation);
         var name = Storage.CheckName(recipe.Name.Length > 0 ? recipe.Name : backup.Guest);
         var parameters = ParametersOf(recipe, backup, name);
         GuestBackups.BeginSeries(parameters, storage.Status);
@@ -29,7 +30,7 @@ internal static class RestoredGuest
         {
             throw Mistakes.Refused(
                 "name", $"{name} or its data still exists, and a restore overwrites nothing",
-                "Restore a copy with --name, or first run 'mkctl vm delete' and 'mkctl volume destroy'.");
+                "Put the guest back with 'mkctl vm revert', restore a copy with --name, or destroy the old data.");
         }
 
         await GuestHardware.FixAsync(name, parameters, pool.Nodes, cluster, cancellation, backup.Parameters);
@@ -67,28 +68,20 @@ internal static class RestoredGuest
             parameters["bridges"] = string.Join(',', recipe.Bridges);
         }
 
+        if (isCopy)
+        {
+            // What follows from its name would be the same as the original's, if that has this name too.
+            parameters["instance-id"] = $"{Guid.NewGuid()}";
+            parameters["mac-addresses"] = string.Join(',', recipe.Bridges.Select(_ => NewMacAddress()));
+        }
+
         var disks = parameters.GetValueOrDefault("volumes", "").Split(',', StringSplitOptions.RemoveEmptyEntries);
         parameters["volumes"] = string.Join(',', disks.Select((_, index) => $"{name}-disk{index}"));
         parameters["state-volume"] = parameters.ContainsKey("state-volume") ? $"{name}-state" : "";
         return parameters.Where(one => one.Value.Length > 0).ToDictionary();
     }
 
-    private static async Task<(string Node, GuestBackup Backup)> FindAsync(
-        string path, Pool pool, IClusterReader cluster, CancellationToken cancellation)
-    {
-        if (!path.StartsWith('/'))
-        {
-            throw Mistakes.Invalid("backup", path, "an absolute path");
-        }
-
-        var found = await GuestBackups.ListAsync(path, pool.Nodes, cluster, cancellation);
-        return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
-        {
-            [] => throw Mistakes.NotFound(
-                "backup", $"No host of {pool.Name} has a complete backup in {path}", "See 'mkctl vm backups'."),
-            [_] when found.DistinctBy(one => one.Backup.Guest).Count() == 1 => found[^1],
-            var several => throw Mistakes.Refused(
-                "backup", $"{path} has the backups of several guests", "Name one guest's directory.", several),
-        };
-    }
+    /// <summary>Returns a random unicast address of the locally administered range.</summary>
+    private static string NewMacAddress() =>
+        $"02:{string.Join(':', RandomNumberGenerator.GetBytes(5).Select(part => $"{part:x2}"))}";
 }

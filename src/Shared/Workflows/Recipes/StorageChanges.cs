@@ -37,7 +37,10 @@ internal static class StorageChanges
         var volumes = GuestObjects.VolumesOf(guest);
         var first = storage.Find("volume", StorageObjects.VolumeAgent, volumes[0]);
         GuestObjects.NodesOf(storage, [Storage.PoolOf(first), recipe.Pool], "pool");
-        var volume = Enumerable.Range(0, volumes.Length + 1).Select(n => $"{name}-disk{n}").Except(volumes).First();
+        // After a revert, its disks have a letter after their number.
+        var volume = Enumerable.Range(0, volumes.Length + 1).Select(n => $"{name}-disk{n}")
+            .First(free => !volumes.Any(used => used.StartsWith(free, StringComparison.Ordinal)
+                && used[free.Length..] is "" or [>= 'a' and <= 'z']));
         V1.Object[] objects = [.. StorageObjects.Volume(volume, disk), .. GuestObjects.Uses(name, volume)];
         storage.RequireNew(objects, recipe.Reuse);
         storage.RequireRoom(objects);

@@ -32,6 +32,28 @@ public static class GuestBackups
         }
     }
 
+    /// <summary>Returns the backup at a path, or the newest in a guest's directory, a verified one if any is.</summary>
+    /// <exception cref="MistakeException">There is none, or there are those of several guests.</exception>
+    public static async Task<(string Node, GuestBackup Backup)> FindAsync(
+        string path, Pool pool, IClusterReader cluster, CancellationToken cancellation)
+    {
+        if (!path.StartsWith('/'))
+        {
+            throw Mistakes.Invalid("backup", path, "an absolute path");
+        }
+
+        var found = await ListAsync(path, pool.Nodes, cluster, cancellation);
+        return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
+        {
+            [] => throw Mistakes.NotFound(
+                "backup", $"No host of {pool.Name} has a complete backup in {path}", "See 'mkctl vm backups'."),
+            [_] when found.DistinctBy(one => one.Backup.Guest).Count() == 1 =>
+                found.LastOrDefault(one => one.Backup.Verified, found[^1]),
+            var several => throw Mistakes.Refused(
+                "backup", $"{path} has the backups of several guests", "Name one guest's directory.", several),
+        };
+    }
+
     /// <summary>Keeps a new guest's retention away from the backups of an earlier guest of its name.</summary>
     public static void BeginSeries(Dictionary<string, string> parameters, GetStatusResponse now) =>
         parameters["backup-series"] = $"since-{now.Time?.ToDateTime():s}Z";

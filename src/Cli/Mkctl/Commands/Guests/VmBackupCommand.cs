@@ -4,6 +4,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
+using Microkernel.Model.Goals;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
 
@@ -27,7 +28,7 @@ internal sealed class VmBackupCommand : ClusterCommand
 
     /// <summary>Creates the command.</summary>
     public VmBackupCommand(CommandEnvironment environment)
-        : base("backup", "Back up a running KVM guest now. If you interrupt this, the backup continues.", environment)
+        : base("backup", "Back up a guest now. If you interrupt this, the backup continues.", environment)
     {
         Add(_name);
         Add(_to);
@@ -48,19 +49,41 @@ internal sealed class VmBackupCommand : ClusterCommand
         var storage = await StorageCalls.ReadAsync(session, cancellation);
         var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
         var name = guest.Name();
-        var node = StorageCalls.NodeOf(storage, name);
-        var request = new InstructResourceRequest { Node = node, Resource = name, Command = "admin-backup" };
+        var request = RequestFor(guest, storage);
+        var node = request.Node;
         if (LocalFiles.PathOf(session, _to) is { } directory)
         {
             request.Arguments["directory"] = directory;
         }
 
         var id = (await StorageCalls.InstructAsync(session, request, cancellation)).Reason;
-        var path = await WaitAsync(session, guest, node, id, cancellation);
+        var path = id.Length > 0
+            ? await WaitAsync(session, guest, node, id, cancellation)
+            : throw new CommandFailure(
+                ExitCodes.Refused, $"The libvirt driver of {node} cannot back up a stopped guest.", "Upgrade it.");
         session.Print(
             new Struct { Fields = { ["node"] = Value.ForString(node), ["path"] = Value.ForString(path) } },
             [$"Resource/{name}"], () => session.Out.WriteLine($"{name} is backed up to {path} on {node}."));
         return ExitCodes.Ok;
+    }
+
+    /// <summary>A stopped guest is backed up by the first host that has current copies of its volumes.</summary>
+    private static InstructResourceRequest RequestFor(V1.Object guest, Storage storage)
+    {
+        var request = new InstructResourceRequest { Resource = guest.Name(), Command = "admin-backup" };
+        if (storage.Status.Of([guest.Name()]).Any(one => one.Nodes.Count > 0))
+        {
+            return new(request) { Node = StorageCalls.NodeOf(storage, guest.Name()) };
+        }
+
+        var host = guest.Resource.Parameters.GetValueOrDefault("host", "libvirt");
+        var node = storage.Status.Nodes.IntersectBy(storage.Status.Of([host]).SelectMany(one => one.Nodes), n => n.Name)
+            .Where(one => GuestObjects.VolumesOf(guest).All(name => one.Attributes.ContainsKey($"promotion:{name}")))
+            .Select(one => one.Name).Order(StringComparer.Ordinal).FirstOrDefault()
+            ?? throw new CommandFailure(
+                ExitCodes.Refused, $"No host has current copies of the volumes of {guest.Name()}.",
+                "They must run, although the guest does not: see 'mkctl volume list'.");
+        return new(request) { Node = node, Resource = host, Arguments = { ["guest"] = guest.InstanceName() } };
     }
 
     private static async Task<string> WaitAsync(

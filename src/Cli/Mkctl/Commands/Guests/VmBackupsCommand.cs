@@ -45,13 +45,15 @@ internal sealed class VmBackupsCommand : ClusterCommand
             session.Remark($"note: no host has a backup in {directory}. If there should be one, is that mounted?");
         }
 
-        return Listing.Print(session, ["guest", "time", "size", "consistency", "node", "path"], found.ConvertAll(Row));
+        string[] fields = ["guest", "time", "size", "consistency", "node", "path", "verified"];
+        return Listing.Print(session, fields, found.ConvertAll(Row));
     }
 
     private static object?[] Row((string Node, GuestBackup Backup) one) =>
     [
         one.Backup.Guest, $"{one.Backup.Time.ToDateTime():s}Z", (one.Backup.SizeBytes + (1 << 20) - 1) >> 20,
-        one.Backup.Frozen ? "frozen" : "crash", one.Node, one.Backup.Path,
+        one.Backup.Stopped ? "stopped" : one.Backup.Frozen ? "frozen" : "crash", one.Node, one.Backup.Path,
+        one.Backup.Verified ? "yes" : "no",
     ];
 
     private string DirectoryOf(string name, Storage storage)

@@ -44,6 +44,7 @@ internal sealed class VmRestoreCommand : StorageChangeCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl vm restore /backup/office/web --pool fast --name web-test", "Tries the newest backup beside web."),
+        ("mkctl vm restore /backup/office/web --pool fast", "If web still exists, use 'mkctl vm revert' instead."),
     ];
 
     /// <summary>libvirt may have to start and examine QEMU before it can answer.</summary>

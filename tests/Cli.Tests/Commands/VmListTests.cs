@@ -1,0 +1,77 @@
+using Microkernel.Cli.Tests.Cluster;
+using Microkernel.Model;
+using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
+
+namespace Microkernel.Cli.Tests.Commands;
+
+/// <summary>The guest web runs on a, and mail is disabled.</summary>
+public sealed class VmListTests
+{
+    [Fact]
+    public async Task List_ShowsHostStateAddressAndTheLastGoodBackupOfThisGuest()
+    {
+        await using var cluster = await StartAsync();
+
+        var run = await cluster.RunAsync("vm", "list");
+
+        Assert.Matches(@"mail +- +disabled +10\.1\.4\.9 +-\n", run.Output);
+        Assert.Matches(@"web +a +started +10\.1\.4\.20,2001:db8::1 +2027-01-15T08:00:00Z", run.Output);
+    }
+
+    [Theory]
+    [InlineData("vm power-off web", "--yes")]
+    [InlineData("vm reset mail --yes", "mail is not running")]
+    [InlineData("vm reset shop --yes", "no guest named 'shop'")]
+    public async Task PowerCommand_ThatCannotSucceedOrIsNotConfirmed_SaysWhy(string line, string words)
+    {
+        await using var cluster = await StartAsync();
+
+        Assert.Contains(words, (await cluster.RunAsync(line.Split(' '))).Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Backup_OfAStoppedGuest_IsAskedOfAHostWithCurrentCopies()
+    {
+        await using var cluster = await StartAsync();
+        cluster.Answer<InstructResourceRequest>(_ => new InstructResourceResponse { Succeeded = true, Reason = "1" });
+
+        var run = await cluster.RunAsync("vm", "backup", "mail");
+
+        var request = cluster.Requests.OfType<InstructResourceRequest>().Single();
+        Assert.Equal(("b", "libvirt", "mail"), (request.Node, request.Resource, request.Arguments["guest"]));
+        Assert.Contains("backed up to /b/1 on b", run.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(Operation.Stop, 31 * 60)]
+    [InlineData(Operation.Start, 20)]
+    public void ShutdownTimeout_GivesTheStopAMinuteMore(Operation operation, int seconds)
+    {
+        var guest = GuestObjects.Guest("web", new() { ["shutdown-timeout"] = "30m" })[0].Resource;
+
+        Assert.Equal(seconds, guest.TimeoutOf(operation, EffectiveCluster.Of(new ClusterSpec())).TotalSeconds);
+    }
+
+    private static async Task<ScriptedCluster> StartAsync() => (await ScriptedCluster.StartAsync())
+        .Answer<ListRequest>(_ => new ListResponse
+        {
+            Objects =
+            {
+                GuestObjects.Guest("web", new() { ["backup-series"] = "new" }),
+                GuestObjects.Guest("mail", new() { ["address"] = "10.1.4.9/24", ["volumes"] = "m" }),
+            },
+        })
+        .Answer<GetStatusRequest>(_ => GetStatusResponse.Parser.ParseJson("""
+            { "quorate": true,
+              "resources": [
+                { "name": "web", "state": "RUN_STATE_STARTED", "nodes": ["a"] },
+                { "name": "mail", "state": "RUN_STATE_STOPPED", "disabled": true },
+                { "name": "libvirt", "nodes": ["a", "b"] }],
+              "nodes": [
+                { "name": "a", "state": "NODE_STATE_ONLINE",
+                  "attributes": { "addresses:web": "10.1.4.20 2001:db8::1", "backed-up:web": "1800000000 new" } },
+                { "name": "b", "state": "NODE_STATE_ONLINE", "attributes": { "backed-up:web": "1900000000 old",
+                  "promotion:m": "10000", "backup:mail": "1 done /b/1" } }] }
+            """));
+}
