@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Microkernel.Drivers.Libvirt;
 
-/// <summary>Runs guests as transient domains, which libvirt never starts by itself.</summary>
-internal sealed class DomainAgent : IResourceAgent
+/// <summary>Runs guests. One is stopped as soon as its process is gone.</summary>
+internal sealed partial class DomainAgent : IResourceAgent
 {
     /// <summary>The state of a Xen domain that a migration has stopped, and that libvirt cannot resume.</summary>
     public const string Suspended = "suspended by a migration";
@@ -17,16 +17,20 @@ internal sealed class DomainAgent : IResourceAgent
     private readonly DriverSetup _setup;
     private readonly Hypervisor _hypervisor;
     private readonly MigrationRecovery _recovery;
+    private readonly HostGuests _guests;
     private readonly RunningGuests _running;
+    private readonly ILogger _logger;
 
-    public DomainAgent(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, DriverSetup setup)
+    public DomainAgent(
+        GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, HostGuests guests, DriverSetup setup)
     {
         _files = files;
         _volumes = volumes;
         _hypervisor = hypervisor;
         _setup = setup;
-        _running = new(files, hypervisor, setup);
-        new GuestMetrics(() => _running.All, _running.Backups).Observe();
+        _guests = guests;
+        _running = guests.Running;
+        _logger = setup.Loggers.CreateLogger<DomainAgent>();
         _recovery = new(files.Migrations, volumes, _hypervisor);
         _ = new MigrationWatch(files.Migrations, _recovery, setup.Time, setup.Loggers.CreateLogger<MigrationWatch>())
             .RunAsync(setup.Session);
@@ -39,25 +43,31 @@ internal sealed class DomainAgent : IResourceAgent
     /// <summary>Judges a guest whose process exists by the output of "virsh domstate --reason". Pure.</summary>
     /// <param name="guest">Its name.</param>
     /// <param name="state">Null when libvirt does not answer, which is no reason to restart a guest.</param>
-    public static ResourceResult Judge(string guest, string? state)
-    {
-        if (state is Suspended || state?.Contains("crashed", StringComparison.Ordinal) == true)
-        {
-            return new(Outcome.Failed, ResourceState.Failed, $"{guest} is {state}");
-        }
+    public static ResourceResult Judge(string guest, string? state) =>
+        state is Suspended || state?.Contains("crashed", StringComparison.Ordinal) == true
+            ? new(Outcome.Failed, ResourceState.Failed, $"{guest} is {state}")
+            : new(Outcome.Ok, ResourceState.Started)
+            {
+                Attributes = [ResourceProblem.Attribute(guest, ProblemOf(guest, state))],
+            };
 
+    public static ResourceProblem? ProblemOf(string guest, string? state)
+    {
         const string Code = "MK-GUEST-STATE";
-        var problem = state?.Split(' ')[0] switch
+        return state?.Split(' ')[0] switch
         {
             null => new ResourceProblem(
                 Code, $"libvirt does not respond, so {guest} can neither migrate nor shut down cleanly.",
                 "Restart libvirtd; the guest keeps running."),
-            "paused" or "pmsuspended" => new ResourceProblem(
+            "paused" => new ResourceProblem(
                 Code, $"{guest} is {state}.", $"On its host: virsh resume {guest}. Or: mkctl restart {guest}")
+            { IsCritical = true },
+            "pmsuspended" => new ResourceProblem(
+                Code, $"{guest} has gone to sleep.",
+                $"On its host: virsh dompmwakeup {guest}. To prevent it: mkctl set {guest} next.sleep=false")
             { IsCritical = true },
             _ => null,
         };
-        return new(Outcome.Ok, ResourceState.Started) { Attributes = [ResourceProblem.Attribute(guest, problem)] };
     }
 
     public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(LibvirtCatalogue.Domain);
@@ -72,32 +82,47 @@ internal sealed class DomainAgent : IResourceAgent
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
         var guest = GuestSpec.ReadLeniently(_setup.Session.Cluster, operation.Resource, operation.Parameters);
-        var process = guest.Process;
+        var budget = new StopBudget(operation.Timeout, guest.ShutdownTimeout, _setup.Time);
         // With next.memory, it needs room for what it has and for what a restart would give it.
         var memoryMiB = operation.Action == ResourceAction.Stop
             ? guest.MemoryMiB
-            : Math.Max(guest.MemoryMiB, QemuProcess.Find(process)?.MemoryMiB ?? 0);
-        var stopped = new ResourceResult(Outcome.Ok, ResourceState.Stopped)
-        {
-            Attributes = [ResourceProblem.Attribute(guest.Name, null)],
-            Utilization = new Dictionary<string, int> { [LibvirtCatalogue.Memory] = memoryMiB },
-        };
+            : Math.Max(guest.MemoryMiB, QemuProcess.Find(guest.Process)?.MemoryMiB ?? 0);
         // The looks of a swap change nothing, and may come in the middle of a migration.
         var mayChange = _setup.Session.IsActive && operation.OperationId != "adopt";
+        var result = await ActAsync(guest, operation, budget, mayChange, cancellationToken);
+        if (result.State == ResourceState.Stopped)
+        {
+            if (mayChange)
+            {
+                await CleanUpAsync(guest.Name, budget.Spare);
+            }
+
+            result = result with
+            {
+                Attributes = [_guests.Problems.AttributeOf(guest.Name), GuestAddresses.Attribute(guest.Name, [])],
+            };
+        }
+
+        return result with { Utilization = new Dictionary<string, int> { [LibvirtCatalogue.Memory] = memoryMiB } };
+    }
+
+    private async Task<ResourceResult> ActAsync(
+        GuestSpec guest, ResourceOperation operation, StopBudget budget, bool mayChange, CancellationToken deadline)
+    {
         using var turn = mayChange
-            ? await _recovery.AdmitAsync(process, operation.Action, operation.Timeout / 12, cancellationToken)
+            ? await _recovery.AdmitAsync(guest.Process, operation.Action, operation.Timeout / 12, deadline)
             : null;
         switch (operation.Action)
         {
-            case ResourceAction.Start when !await _hypervisor.HasAsync(process, cancellationToken):
-                await StartAsync(guest, cancellationToken);
+            case ResourceAction.Start when !await _hypervisor.HasAsync(guest.Process, deadline):
+                await new GuestStarter(_files, _volumes, _hypervisor, _guests).StartAsync(guest, deadline);
                 break;
             case ResourceAction.Stop:
-                await StopAsync(guest, operation.Timeout, cancellationToken);
-                return stopped;
+                return await StopAsync(guest, budget, deadline);
             case ResourceAction.MigrateTo:
-                await MigrateAsync(guest, operation, cancellationToken);
-                return stopped;
+                await MigrateAsync(guest, operation, deadline);
+                _running.Forget(guest);
+                return new(Outcome.Ok, ResourceState.Stopped);
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-console":
                 var offer = TunnelOffer.Make(
                     operation, connections: 1,
@@ -106,72 +131,55 @@ internal sealed class DomainAgent : IResourceAgent
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
                 var backup = _running.Backups.Request(guest, operation.Meta.GetValueOrDefault("directory"));
                 return new(Outcome.Ok, ResourceState.Started, backup);
+            case ResourceAction.Monitor when mayChange && !Recurs(operation):
+                // "mkctl cleanup" probes it.
+                _guests.Problems.Set(guest.Name, ProblemSource.PowerCut, null);
+                break;
             default:
                 break;
         }
 
-        if (await LookAsync(guest, operation, mayChange, cancellationToken) is { } seen)
+        if (await LookAsync(guest, operation, mayChange, deadline) is { } seen)
         {
-            return seen with { Utilization = stopped.Utilization };
+            return seen;
+        }
+
+        if (mayChange && await StaysOffAsync(guest, operation, deadline))
+        {
+            // The stop follows at once, and no failure is counted.
+            return new(Outcome.Ok, ResourceState.Started, $"{guest.Name} has shut down, and is now disabled");
         }
 
         if (mayChange)
         {
             // No stop follows a probe that finds nothing.
             _running.Forget(guest);
-            await _volumes.TryCloseAsync(guest.Name, guest.Volumes, cancellationToken);
+            _guests.Cleanup.Note(guest);
         }
 
-        return stopped with
-        {
-            Outcome = operation.Action == ResourceAction.Monitor ? Outcome.NotRunning : Outcome.Failed,
-            Reason = $"{guest.Name} does not run on this host",
-        };
+        return new(
+            operation.Action == ResourceAction.Monitor ? Outcome.NotRunning : Outcome.Failed, ResourceState.Stopped,
+            $"{guest.Name} does not run on this host");
     }
 
-    private async Task StartAsync(GuestSpec guest, CancellationToken deadline)
+    private static bool Recurs(ResourceOperation operation) =>
+        operation.Action == ResourceAction.Monitor && operation.Meta.GetValueOrDefault("interval", "0") != "0";
+
+    /// <summary>Waits for the first attempt, so that the guest can start elsewhere at once, but not for long.</summary>
+    private async Task CleanUpAsync(string guest, TimeSpan patience)
     {
-        if (_hypervisor.OwnGuests.Contains(guest.Name))
+        Task attempt;
+        // Its tools must outlast the action.
+        using (ExecutionContext.SuppressFlow())
         {
-            throw new ResourceActionException(
-                Outcome.FailedHere,
-                $"libvirt has its own {guest.Name}, which it could start as well: virsh undefine {guest.Name}");
+            attempt = Task.Run(() => _guests.Cleanup.AttemptAsync(guest));
         }
 
-        var definition = _files.PrivateOf(guest.Name, "domain.xml");
-        var images = await CdDrives.ReachableAsync(guest, _hypervisor);
-        await File.WriteAllTextAsync(definition, _hypervisor.DefinitionOf(guest, _files, images), deadline);
-        await CloudInitSeed.WriteAsync(guest, _files, deadline);
-        await _volumes.OpenAsync(guest.Name, guest.Volumes, deadline);
-        if (guest.StateVolume is { } volume)
-        {
-            await _running.States.LoadAsync(guest.Process, volume, deadline);
-        }
-
-        while (!await TryCreateAsync(definition, deadline))
-        {
-            await Task.Delay(TimeSpan.FromSeconds(1), deadline);
-        }
-
-        _running.FollowState(guest);
+        await attempt.WaitAsync(patience > TimeSpan.Zero ? patience : TimeSpan.Zero)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    /// <summary>Returns false while libvirt is still cleaning up after the guest's last process.</summary>
-    private async Task<bool> TryCreateAsync(string definition, CancellationToken deadline)
-    {
-        try
-        {
-            await _hypervisor.VirshAsync(deadline, "create", definition);
-            return true;
-        }
-        catch (ResourceActionException e) when (e.Message.Contains("is already being removed", StringComparison.Ordinal)
-            || e.Message.Contains("is already active", StringComparison.Ordinal))
-        {
-            return false;
-        }
-    }
-
-    private async Task StopAsync(GuestSpec guest, TimeSpan timeout, CancellationToken deadline)
+    private async Task<ResourceResult> StopAsync(GuestSpec guest, StopBudget budget, CancellationToken deadline)
     {
         if (!_recovery.IsArriving(guest.Name) && QemuProcess.Find(guest.Process) is not null)
         {
@@ -179,12 +187,54 @@ internal sealed class DomainAgent : IResourceAgent
             _running.FollowState(guest);
         }
 
-        await Task.WhenAll(
-            _running.Backups.CancelAsync(guest, timeout / 6), _hypervisor.StopAsync(guest.Process, timeout, deadline));
+        _guests.Problems.Set(guest.Name, ProblemSource.Monitor, null);
+        var backup = _running.Backups.CancelAsync(guest, budget.Step);
+        var isCut = await _hypervisor.StopAsync(guest.Process, budget, deadline);
+        await backup;
         _running.Forget(guest);
-        await _volumes.CloseAsync(guest.Name, guest.Volumes, deadline);
-        MachineState.Delete(guest.Process);
-        _files.Remove(guest.Name);
+        _guests.Cleanup.Note(guest);
+        if (!isCut)
+        {
+            return new(Outcome.Ok, ResourceState.Stopped);
+        }
+
+        LogPowerCut(_logger, guest.Name, budget.Grace.TotalSeconds);
+        _guests.Problems.ReportPowerCut(guest.Name, budget.Grace);
+        return new(Outcome.Ok, ResourceState.Stopped, "it did not shut down in time, so its power was cut");
+    }
+
+    /// <summary>Disables a guest that has shut itself down and is to stay off; returns whether it did so now.</summary>
+    private async Task<bool> StaysOffAsync(GuestSpec guest, ResourceOperation look, CancellationToken deadline)
+    {
+        if (!guest.StaysOffAfterShutdown || !Recurs(look) || look.Meta.GetValueOrDefault("is-managed") == "false"
+            || _hypervisor is not KvmHypervisor || !File.Exists(_files.SeedOf(guest.Name)))
+        {
+            return false;
+        }
+
+        // libvirt writes its line just after the end of the process.
+        for (var tries = 0; tries < 20 && QemuLog.HasShutDown(guest.Name) is null; tries++)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(250), deadline);
+        }
+
+        if (QemuLog.HasShutDown(guest.Name) != true)
+        {
+            return false;
+        }
+
+        // Only once: if somebody enables it before its stop, the next monitor has it started.
+        File.Delete(_files.SeedOf(guest.Name));
+        try
+        {
+            await new CoreClient(_setup.Session).DisableAsync(guest.Name, deadline);
+            return true;
+        }
+        catch (ResourceActionException e)
+        {
+            LogNotDisabled(_logger, guest.Name, e.Message);
+            return false;
+        }
     }
 
     private async Task MigrateAsync(GuestSpec guest, ResourceOperation operation, CancellationToken deadline)
@@ -195,7 +245,7 @@ internal sealed class DomainAgent : IResourceAgent
         }
 
         // Only one host may write the state volume, and the destination begins when the guest has arrived.
-        _running.States.Finish(guest);
+        _running.States.Finish(guest.Process, guest.StateVolume);
         using var destination = new Destination(operation.PeerNode, guest, _setup.Session);
         var migration = new OutgoingMigration(guest, _files, _volumes, _hypervisor, _setup.Time).RunAsync(
             operation.PeerNode, () => destination.ConnectAsync(operation.Timeout, deadline), operation.Timeout,
@@ -227,4 +277,12 @@ internal sealed class DomainAgent : IResourceAgent
 
         return mayChange ? await _running.TendAsync(guest, state, operation) : Judge(guest.Name, state);
     }
+
+    [LoggerMessage(2, LogLevel.Warning, "{Guest} did not shut down within {Seconds} s, so its power was cut",
+        EventName = "GuestPowerCut")]
+    private static partial void LogPowerCut(ILogger logger, string guest, double seconds);
+
+    [LoggerMessage(3, LogLevel.Warning, "{Guest} has shut down, but could not be disabled: {Reason}",
+        EventName = "GuestNotDisabled")]
+    private static partial void LogNotDisabled(ILogger logger, string guest, string reason);
 }

@@ -16,6 +16,10 @@ internal sealed class GuestCheck(VolumeHooks volumes, Hypervisor hypervisor) : I
     /// <summary>Read once, because that takes several programs on Xen.</summary>
     private long? _memoryMiB;
 
+    /// <summary>libvirt's UUID of this host; null until the host has been checked for a guest.</summary>
+    public string? HostUuid =>
+        _capabilities.Values.OrderByDescending(one => one.Time).FirstOrDefault().Found?.Uuid;
+
     public bool Concerns(string agent) => agent == LibvirtCatalogue.Domain.Name;
 
     public async ValueTask<HostFindings> CheckAsync(CheckedResource resource, CancellationToken cancellationToken)
@@ -46,18 +50,33 @@ internal sealed class GuestCheck(VolumeHooks volumes, Hypervisor hypervisor) : I
     private async Task<HostCapabilities?> CapabilitiesAsync(GuestSpec guest)
     {
         var isKnown = _capabilities.TryGetValue(guest.IsEmulated, out var last);
-        var suffice = last.Found is not null && last.Found.Against(guest.Machine) is null;
+        var suffice = last.Found is not null && last.Found.Against(guest.Machine, guest.IsEmulated) is null;
         if (isKnown && Stopwatch.GetElapsedTime(last.Time) < TimeSpan.FromSeconds(suffice ? 600 : 15))
         {
             return last.Found;
         }
 
-        string[] ofDomain = ["domcapabilities", "--arch=x86_64", $"--virttype={(guest.IsEmulated ? "qemu" : "kvm")}"];
-        var found = await hypervisor.TryVirshAsync(Patience, [.. ofDomain, "--machine=q35"]) is { } domain
+        string[] kind = ["--arch=x86_64", $"--virttype={(guest.IsEmulated ? "qemu" : "kvm")}", "--machine=q35"];
+        var found = await hypervisor.TryVirshAsync(Patience, ["domcapabilities", .. kind]) is { } domain
             && await hypervisor.TryVirshAsync(Patience, "capabilities") is { } host
-                ? HostCapabilities.Read(host, domain)
+                ? HostCapabilities.Read(host, domain, await ExpandCpuAsync(domain, kind))
                 : null;
         _capabilities[guest.IsEmulated] = (found, Stopwatch.GetTimestamp());
         return found;
+    }
+
+    /// <summary>The capabilities leave out the features that are part of the host's nearest model.</summary>
+    private async Task<string?> ExpandCpuAsync(string capabilities, string[] kind)
+    {
+        var file = Path.GetTempFileName();
+        try
+        {
+            await File.WriteAllTextAsync(file, capabilities);
+            return await hypervisor.TryVirshAsync(Patience, ["hypervisor-cpu-baseline", file, "--features", .. kind]);
+        }
+        finally
+        {
+            File.Delete(file);
+        }
     }
 }

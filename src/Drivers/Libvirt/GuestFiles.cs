@@ -1,3 +1,4 @@
+using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Migration;
 
 namespace Microkernel.Drivers.Libvirt;
@@ -9,6 +10,9 @@ internal sealed class GuestFiles(string folder)
 
     public MigrationRecords Migrations { get; } = new(folder);
 
+    /// <summary>What is left to clean up after each guest. No guest's name has a dot.</summary>
+    public ResourceNotes Leftovers { get; } = new(Path.Combine(folder, ".leftovers"));
+
     /// <summary>The guest's cloud-init disk, which libvirt hands to QEMU's user.</summary>
     public string SeedOf(string guest) => Path.Combine(folder, $"{guest}.iso");
 
@@ -16,6 +20,13 @@ internal sealed class GuestFiles(string folder)
 
     /// <summary>Exists while this host's files of UEFI and the TPM may be newer than the state volume.</summary>
     public string StateMarkOf(string guest) => Path.Combine(folder, $"{guest}.state");
+
+    /// <summary>Where qemu-img says how far a backup is. The cleanup after a stop leaves it alone.</summary>
+    public string ProgressOf(string guest)
+    {
+        CreateFolder();
+        return Path.Combine(folder, $"{guest}.progress");
+    }
 
     /// <summary>Exists while a resource of libvirt:host is started.</summary>
     public string MarkOf(string host) => Path.Combine(folder, $"{host}.started");

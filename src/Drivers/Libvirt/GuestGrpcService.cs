@@ -9,10 +9,31 @@ using Microkernel.V1;
 namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Answers the calls that the core passes on for administrators.</summary>
-internal sealed class GuestGrpcService(GuestFiles files, GuestCheck check, Hypervisor hypervisor)
-    : GuestService.GuestServiceBase
+internal sealed class GuestGrpcService(
+    GuestFiles files, GuestCheck check, Hypervisor hypervisor, IDriverSession session) : GuestService.GuestServiceBase
 {
+    /// <summary>How long libvirt may take before a guest's process is killed without it.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
     private readonly Screens _screens = new();
+
+    /// <summary>This is no action of the core, which would wait for the end of a stop.</summary>
+    public override Task<PowerOffGuestResponse> PowerOffGuest(
+        PowerOffGuestRequest request, ServerCallContext context) => AnswerAsync(async () =>
+    {
+        var process = await FindAsync(request.Guest, context.CancellationToken);
+        await new CoreClient(session).DisableAsync(process.Name, context.CancellationToken);
+        await hypervisor.PowerOffAsync(process, Patience, context.CancellationToken);
+        return new PowerOffGuestResponse();
+    });
+
+    public override Task<ResetGuestResponse> ResetGuest(ResetGuestRequest request, ServerCallContext context) =>
+        AnswerAsync(async () =>
+        {
+            var process = await FindAsync(request.Guest, context.CancellationToken);
+            await hypervisor.VirshAsync(context.CancellationToken, "reset", $"{process.Id}");
+            return new ResetGuestResponse();
+        });
 
     public override Task<DescribeGuestHostResponse> DescribeGuestHost(
         DescribeGuestHostRequest request, ServerCallContext context) => AnswerAsync(async () =>
@@ -62,6 +83,14 @@ internal sealed class GuestGrpcService(GuestFiles files, GuestCheck check, Hyper
     {
         await _screens.WriteAsync(request.Connection, request.Data.Memory, context.CancellationToken);
         return new();
+    }
+
+    private async Task<GuestProcess> FindAsync(string guest, CancellationToken deadline)
+    {
+        var process = GuestProcess.Of(session.Cluster, GuestSpec.CheckName("guest", guest));
+        return await hypervisor.HasAsync(process, deadline)
+            ? process
+            : throw new ResourceActionException($"{guest} does not run on {session.Node}");
     }
 
     private static async Task<T> AnswerAsync<T>(Func<Task<T>> answer)

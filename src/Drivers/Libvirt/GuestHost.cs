@@ -30,6 +30,6 @@ internal sealed record GuestHost(
             "it runs Xen, and UEFI, a TPM and the profile for Windows need KVM",
         _ when !CloudInitSeed.Programs.Any(HasProgram) => "neither genisoimage nor xorriso is installed there",
         { Machine.HasTpm: true } when !HasProgram("swtpm_setup") => "swtpm-tools is not installed there",
-        _ => Capabilities?.Against(guest.Machine),
+        _ => Capabilities?.Against(guest.Machine, guest.IsEmulated),
     };
 }

@@ -1,19 +1,32 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Backups;
 using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.Drivers.Libvirt.Migration;
 
 namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Stands for a host on which guests can run. It neither starts nor stops libvirt.</summary>
-internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor) : IResourceAgent
+internal sealed class HostAgent(
+    GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, StoppedGuests stopped, GuestCheck check)
+    : IResourceAgent
 {
+    private const string Uuid = "libvirt-host-uuid";
+
     /// <summary>Read once: a monitor that failed to read it would stop all guests.</summary>
     private long? _memoryMiB;
 
     public string Name => LibvirtCatalogue.Host.Name;
 
     public bool ChecksItself => true;
+
+    /// <summary>libvirt takes the UUID from the firmware, and refuses to migrate "to the same host". Pure.</summary>
+    public static ResourceProblem? SharedUuid(string? uuid, string node, IEnumerable<NodeFacts> nodes) =>
+        uuid is not null && nodes.Any(one => one.Name != node && one.Attributes.GetValueOrDefault(Uuid) == uuid)
+            ? new(
+                "MK-GUEST-HOST-UUID", $"Several hosts have the UUID {uuid}, so libvirt refuses to migrate guests.",
+                "Set host_uuid_source = \"machine-id\" in libvirtd.conf or virtqemud.conf, and restart that daemon.")
+            : null;
 
     public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(LibvirtCatalogue.Host);
 
@@ -45,7 +58,7 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes, Hyperviso
 
                 return new(Outcome.Ok, ResourceState.Stopped)
                 {
-                    Attributes = [ResourceProblem.Attribute(operation.Resource, null)],
+                    Attributes = [ResourceProblem.Attribute(operation.Resource, null), new() { Name = Uuid }],
                 };
             case ResourceAction.Start:
                 await hypervisor.VirshAsync(cancellationToken, "version");
@@ -58,6 +71,11 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes, Hyperviso
                 return new(
                     Outcome.Ok, ResourceState.Started,
                     TunnelOffer.Make(operation, connections: 2, streams => receive(streams[0], streams[1])));
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
+                var backup = await stopped.RequestAsync(
+                    operation.Meta.GetValueOrDefault("guest", ""), operation.Meta.GetValueOrDefault("directory"),
+                    cancellationToken);
+                return new(Outcome.Ok, ResourceState.Started, backup);
             default:
                 break;
         }
@@ -71,7 +89,9 @@ internal sealed class HostAgent(GuestFiles files, VolumeHooks volumes, Hyperviso
             Attributes =
             [
                 new() { Name = $"capacity:{LibvirtCatalogue.Memory}", Value = $"{freeMiB}" },
-                ResourceProblem.Attribute(operation.Resource, LeftOriginal()),
+                new() { Name = Uuid, Value = check.HostUuid ?? "" },
+                ResourceProblem.Attribute(
+                    operation.Resource, LeftOriginal() ?? SharedUuid(check.HostUuid, operation.Node, operation.Nodes)),
             ],
         };
     }

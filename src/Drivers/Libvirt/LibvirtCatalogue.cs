@@ -78,13 +78,23 @@ internal static class LibvirtCatalogue
                 "basic", "linux", "windows"),
             Select("firmware", "For KVM; uefi-secure has Secure Boot.", "bios", "uefi", "uefi-secure"),
             new Parameter(Text("tpm", "Whether it has a TPM 2.0 (KVM).")) { Type = ParameterType.Boolean },
+            new Parameter(Text("sleep", "Whether it is offered suspend and hibernation (KVM). Default: true."))
+            {
+                Type = ParameterType.Boolean,
+            },
             Text("state-volume", "A volume of 8M for UEFI's variables and the TPM; required with either."),
             Live("agent-timeout", "Restarts it if its guest agent is silent or absent this long. Default: never."),
+            Live("shutdown-timeout", "Time to shut down before its power is cut, such as 30m. Default: 2m."),
+            new Parameter(Select("on-shutdown", "After a shutdown from inside (KVM).", "restart", "stay-off"))
+            {
+                Reloadable = true,
+            },
             Live("migration-rate", "Bytes per second that a migration of KVM may use, such as 50M. Default: all."),
-            Live("backup-directory", "An existing directory on both hosts, for scheduled backups (KVM)."),
+            Live("backup-directory", "An existing directory on both hosts, for scheduled backups."),
             Live("backup-interval", "Time between two backups. Default: 1d."),
             Live("backup-at", "Time of day, in UTC, from which the intervals count. Default: 02:00."),
-            Live("backup-keep", "How many backups are kept. Default: 7."),
+            Live("backup-keep", "How many good backups are kept. Default: 7."),
+            new Parameter(Live("backup-compress", "Whether images are compressed.")) { Type = ParameterType.Boolean },
             Live("backup-series", "Retention leaves the backups that were made with another value."),
             new Parameter(Live("next.X", $"Replaces X from the next start on: {string.Join(", ", NextStart.Names)}."))
             {

@@ -33,14 +33,16 @@ public static class Program
             {
                 var files = new GuestFiles(setup.Value(stateFolder));
                 var volumes = new VolumeHooks(setup.Value(volumeFolder));
+                var guests = new HostGuests(files, volumes, hypervisor, setup);
                 return new FixedAgentClass<IResourceAgent>(
-                    "libvirt", new HostAgent(files, volumes, hypervisor),
-                    new DomainAgent(files, volumes, hypervisor, setup));
+                    "libvirt", new HostAgent(files, volumes, hypervisor, guests.Stopped, CheckOf(setup)),
+                    new DomainAgent(files, volumes, hypervisor, guests, setup));
             })
             .CheckHost(CheckOf)
             .AddService(
                 Driver.V1.Capability.Guests,
-                setup => new GuestGrpcService(new GuestFiles(setup.Value(stateFolder)), CheckOf(setup), hypervisor))
+                setup => new GuestGrpcService(
+                    new GuestFiles(setup.Value(stateFolder)), CheckOf(setup), hypervisor, setup.Session))
             .AllowIdle()
             .RunAsync(args);
 

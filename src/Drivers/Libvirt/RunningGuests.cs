@@ -7,7 +7,8 @@ using Microkernel.Drivers.Libvirt.Domains;
 namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Looks after the guests that run here: their disks' sizes, CDs, state, agents and backups.</summary>
-internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, DriverSetup setup)
+internal sealed class RunningGuests(
+    GuestFiles files, Hypervisor hypervisor, GuestProblems problems, DriverSetup setup)
 {
     private readonly ConcurrentDictionary<string, GuestSpec> _guests = [];
 
@@ -16,6 +17,7 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
 
     private readonly CdDrives _drives = new(files, hypervisor);
     private readonly AgentWatch _agents = new(hypervisor.VirshAsync, setup.Time);
+    private readonly GuestAddresses _addresses = new(hypervisor, setup.Time);
 
     public MachineState States { get; } = new(files);
 
@@ -36,7 +38,7 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
         if (state?.StartsWith("running", StringComparison.Ordinal) != true)
         {
             _agents.Forget(guest.Name);
-            return judged;
+            return judged with { Attributes = [Report(guest, DomainAgent.ProblemOf(guest.Name, state))] };
         }
 
         var patience = operation.Timeout / 4;
@@ -45,6 +47,7 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
         var asksAgent = hasChannel && operation.Action == ResourceAction.Monitor;
         var silence = asksAgent ? _agents.SilenceAsync(guest, patience) : Task.FromResult(TimeSpan.Zero);
         var cd = _drives.ChangeAsync(guest, operation.Action == ResourceAction.Reload, patience);
+        var addresses = LookForAddressesAsync();
         if (!Backups.IsExporting(guest))
         {
             await AnnounceSizesAsync(guest, patience / guest.Disks.Count);
@@ -61,17 +64,22 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
         var hung = Backups.ProblemOfFreeze(guest) ?? AgentWatch.ProblemOf(guest.Name, await silence);
         var problem = hung ?? missedBackup ?? (setting is null ? null : new(
             "MK-GUEST-SETTING", $"{guest.Name} does not run as declared: {setting}.", "Fix that; it keeps running."));
-        return judged with { Attributes = [ResourceProblem.Attribute(guest.Name, problem)] };
+        return judged with { Attributes = [Report(guest, problem), .. await addresses] };
+
+        // An agent takes one question at a time.
+        async Task<AttributeChange[]> LookForAddressesAsync() =>
+            await _addresses.LookAsync(guest, await silence == TimeSpan.Zero && asksAgent, patience / 2);
     }
 
     /// <summary>Returns why the last save of its state has failed.</summary>
     public string? FollowState(GuestSpec guest) =>
         guest.StateVolume is { } volume ? States.Follow(guest.Process, volume, setup.Session) : null;
 
-    /// <summary>Comes after the end of a guest's process, and before its volumes are closed.</summary>
+    /// <summary>Comes after the end of a guest's process.</summary>
     public void Forget(GuestSpec guest)
     {
-        States.Finish(guest);
+        Report(guest, null);
+        _addresses.Forget(guest.Name);
         _guests.TryRemove(guest.Name, out _);
         _drives.Forget(guest.Name);
         _agents.Forget(guest.Name);
@@ -80,6 +88,9 @@ internal sealed class RunningGuests(GuestFiles files, Hypervisor hypervisor, Dri
             _knownBytes.TryRemove(volume, out _);
         }
     }
+
+    private AttributeChange Report(GuestSpec guest, ResourceProblem? problem) =>
+        problems.Set(guest.Name, ProblemSource.Monitor, problem);
 
     private async Task AnnounceSizesAsync(GuestSpec guest, TimeSpan patience)
     {

@@ -45,18 +45,11 @@ internal sealed class VolumeHooks(string folder)
         }
     }
 
-    /// <summary>The same for a look, which must not fail for it. The next look or stop tries again.</summary>
-    public async Task TryCloseAsync(string guest, IEnumerable<string> volumes, CancellationToken deadline)
-    {
-        try
-        {
-            await CloseAsync(guest, volumes, deadline);
-        }
-        catch (ResourceActionException)
-        {
-            // Another process has one open.
-        }
-    }
+    /// <summary>Returns the device beneath DRBD that has this host's copy of a volume. It must only be read.</summary>
+    public string CopyOf(string volume) =>
+        new FileInfo(PathOf(volume, "copy")).LinkTarget is null
+            ? throw new ResourceActionException($"{volume} does not run here, or its driver is older than 0.4.0")
+            : File.ResolveLinkTarget(PathOf(volume, "copy"), returnFinalTarget: true)!.FullName;
 
     /// <summary>Whether a volume for guests runs on this host.</summary>
     public bool Exists(string volume) => Has(volume, "hook");

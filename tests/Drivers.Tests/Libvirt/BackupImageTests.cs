@@ -53,7 +53,7 @@ public sealed class BackupImageTests : IDisposable
     {
         Run($"{prepare}; truncate -r disk restored");
         await CopyAsync(Image);
-        await BackupImage.CheckAsync(Image, Cancel);
+        await ReadBackAsync();
 
         var image = await DiskImage.ReadAsync(Image, Cancel);
         await image.CopyToZeroedAsync(_folder.File("restored"), Cancel);
@@ -64,12 +64,13 @@ public sealed class BackupImageTests : IDisposable
     [Theory]
     [InlineData(LoseHeader)]
     [InlineData(LoseTable)]
-    public async Task Check_OfADamagedImage_Fails(string damage)
+    [InlineData(LoseHeader + " seek=300")]
+    public async Task ReadBack_OfADamagedImage_Fails(string damage)
     {
         await CopyAsync(Image);
         Run(damage);
 
-        await Assert.ThrowsAsync<ResourceActionException>(() => BackupImage.CheckAsync(Image, Cancel));
+        await Assert.ThrowsAsync<ResourceActionException>(ReadBackAsync);
     }
 
     [Theory]
@@ -85,6 +86,22 @@ public sealed class BackupImageTests : IDisposable
     }
 
     [Fact]
+    public async Task CompressedBackup_IsPinnedAndRestored_ButNotOnceItsLastClusterIsCut()
+    {
+        Run("seq 999999 >disk; truncate -s 24M disk restored");
+        await CopyAsync(Image, compresses: true);
+        await ReadBackAsync();
+        new BackupFolder(_folder.Path, "lab", "web")
+            .Describe(_folder.Path, GuestDefinitionTests.Guest("cpus", "1"), default, Consistency.Crash);
+
+        await (await DiskImage.ReadAsync(Image, Cancel)).CopyToZeroedAsync(_folder.File("restored"), Cancel);
+
+        Assert.True(BackupFiles.IsPinned(_folder.Path, TimeProvider.System.GetUtcNow()));
+        Run("cmp disk restored; truncate -s -1000 disk.qcow2");
+        await Assert.ThrowsAsync<ResourceActionException>(() => DiskImage.ReadAsync(Image, Cancel));
+    }
+
+    [Fact]
     public async Task Image_OutsideOfABackup_MayLeakClusters()
     {
         await CopyAsync(Image);
@@ -93,8 +110,11 @@ public sealed class BackupImageTests : IDisposable
         Assert.Equal(24, (await DiskImage.ReadAsync(Image, Cancel)).SizeMiB);
     }
 
-    private Task CopyAsync(string to) =>
-        BackupImage.CopyAsync(_folder.File("disk"), "qcow2", to, _folder.File("progress"), Cancel);
+    private Task CopyAsync(string to, bool compresses = false) =>
+        BackupImage.CopyAsync(_folder.File("disk"), to, compresses, _folder.File("progress"), Cancel);
+
+    private Task ReadBackAsync() =>
+        BackupImage.ReadBackAsync(_folder.File("disk"), Image, _folder.File("progress"), Cancel);
 
     private void Run(string script) => Subprocess.Run("sh", "-ec", $"cd {_folder.Path}; {script}").Succeeded();
 }

@@ -1,3 +1,4 @@
+using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Backups;
 
 namespace Microkernel.Drivers.Libvirt.Tests;
@@ -7,6 +8,8 @@ public sealed class BackupTests : IDisposable
     private static readonly DateTimeOffset Midnight = new(2027, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
     private readonly TestFolder _target = new();
+
+    private static DateTimeOffset Now => TimeProvider.System.GetUtcNow();
 
     private BackupFolder Folder => new(_target.Path, "lab", "web");
 
@@ -28,9 +31,47 @@ public sealed class BackupTests : IDisposable
         BackUp(day: 8);
         BackUp(day: 9);
 
-        Folder.Prune(keep: 2, BackUp(day: 2));
+        Folder.Prune(keep: 2, BackUp(day: 2), Now);
 
-        Assert.Equal([1, 2, 9], BackupFolder.Find(_target.Path).Select(backup => backup.Time.ToDateTime().Day));
+        Assert.Equal([1, 2, 9], Days());
+    }
+
+    [Theory]
+    [InlineData(2, new[] { 1, 4 })]
+    [InlineData(3, new[] { 1, 3, 4 })]
+    public void Retention_NeverKeepsAnUnverifiedBackupInPlaceOfAGoodOne(int keep, int[] kept)
+    {
+        BackUp(day: 1);
+        File.WriteAllText($"{BackUp(day: 2)}/a.qcow2", "cut");
+        var manifest = $"{BackUp(day: 3)}/manifest.json";
+        File.WriteAllText(manifest, File.ReadAllText(manifest).Replace("annotations", "x", StringComparison.Ordinal));
+
+        Folder.Prune(keep, BackUp(day: 4), Now);
+
+        Assert.Equal(kept, Days());
+    }
+
+    [Theory]
+    [InlineData(1, new[] { 1, 2 })]
+    [InlineData(3, new[] { 2 })]
+    public void Retention_LeavesABackupThatARestoreHasPinned_ForTwoDays(int daysLater, int[] kept)
+    {
+        BackupFiles.TryPin(BackUp(day: 1));
+
+        Folder.Prune(keep: 1, BackUp(day: 2), Now.AddDays(daysLater));
+
+        Assert.Equal(kept, Days());
+    }
+
+    [Fact]
+    public void List_BesideAManifestWithARepeatedKey_HasTheOthers()
+    {
+        BackUp(day: 1);
+        var manifest = $"{BackUp(day: 2)}/manifest.json";
+        var text = File.ReadAllText(manifest);
+        File.WriteAllText(manifest, text.Replace("\"memory\"", "\"volumes\"", StringComparison.Ordinal));
+
+        Assert.Equal([1], Days());
     }
 
     [Fact]
@@ -38,7 +79,8 @@ public sealed class BackupTests : IDisposable
     {
         BackUp(day: 1);
 
-        new BackupFolder(_target.Path, "lab", "web", series: "restored").Prune(keep: 1, BackUp(day: 2));
+        new BackupFolder(_target.Path, "lab", "web", series: "restored")
+            .Prune(keep: 1, BackUp(day: 2), Now);
 
         Assert.Equal(2, BackupFolder.Find(_target.Path).Count);
     }
@@ -50,7 +92,7 @@ public sealed class BackupTests : IDisposable
         var damaged = BackUp(day: 2);
         File.WriteAllText($"{damaged}/manifest.json", "");
 
-        Assert.Throws<IOException>(() => Folder.Prune(keep: 1, damaged));
+        Assert.Throws<IOException>(() => Folder.Prune(keep: 1, damaged, Now));
 
         Assert.True(Directory.Exists(good));
     }
@@ -59,7 +101,7 @@ public sealed class BackupTests : IDisposable
     public void Backup_ThatWasInterrupted_IsNeverListedAndMakesRoomForTheNext()
     {
         var partial = Folder.Begin(Midnight);
-        Folder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, isFrozen: true);
+        Folder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, Consistency.Frozen);
         Assert.Empty(BackupFolder.Find(_target.Path));
 
         BackUp(day: 2);
@@ -72,11 +114,14 @@ public sealed class BackupTests : IDisposable
         ["bridges", "instance-id", "mac-addresses", "memory", "volumes"],
         BackupFolder.Find(BackUp(day: 1)).Single().Parameters.Keys.Order());
 
+    private IEnumerable<int> Days() => BackupFolder.Find(_target.Path).Select(backup => backup.Time.ToDateTime().Day);
+
     private string BackUp(int day)
     {
         var time = Midnight.AddDays(day - 1);
         var partial = Folder.Begin(time);
-        Folder.Describe(partial, GuestDefinitionTests.Guest("user-data", "password: secret"), time, isFrozen: true);
+        File.WriteAllText($"{partial}/a.qcow2", "an image");
+        Folder.Describe(partial, GuestDefinitionTests.Guest("user-data", "password: secret"), time, Consistency.Frozen);
         return Folder.Complete(partial, time);
     }
 }

@@ -40,6 +40,8 @@ public sealed class GuestDefinitionTests
     [InlineData("state-volume", "a")]
     [InlineData("next.volumes", "b")]
     [InlineData("backup-at", "25:00")]
+    [InlineData("shutdown-timeout", "600")]
+    [InlineData("on-shutdown", "off")]
     public void Parameter_Malformed_IsRefusedByName(string name, string value) => Assert.Contains(
         name, Assert.Throws<AgentArgumentException>(() => Guest(name, value)).Message, StringComparison.Ordinal);
 
@@ -136,14 +138,19 @@ public sealed class GuestDefinitionTests
     }
 
     [Theory]
-    [InlineData("Guest agent is not responding: Guest agent not available for now", "", 5)]
-    [InlineData("Guest agent is not responding: QEMU guest agent is not connected", "", 0)]
-    [InlineData("Guest agent is not responding: QEMU guest agent is not connected", "10m", 5)]
-    [InlineData("failed to connect to the hypervisor", "10m", 0)]
-    public async Task Agent_CountsAsSilent_OnlyIfItRanOrIsRequired(string refusal, string timeout, int minutes)
+    [InlineData("connected", "", 5)]
+    [InlineData("disconnected", "", 0)]
+    [InlineData("disconnected", "10m", 5)]
+    [InlineData(null, "10m", 0)]
+    public async Task Agent_CountsAsSilentInAnyLanguage_OnlyIfItRanOrIsRequired(
+        string? channel, string timeout, int minutes)
     {
         var time = new ManualTime();
-        var watch = new AgentWatch((_, _) => throw new ResourceActionException(refusal), time);
+        var watch = new AgentWatch(
+            (_, arguments) => arguments[0] == "dumpxml" && channel is not null
+                ? Task.FromResult($"<domain><target name='org.qemu.guest_agent.0' state='{channel}'/></domain>")
+                : throw new ResourceActionException("L'agent de l'invité ne répond pas"),
+            time);
         await watch.SilenceAsync(Guest("agent-timeout", timeout), TimeSpan.FromHours(1));
         time.Advance(TimeSpan.FromMinutes(5));
 

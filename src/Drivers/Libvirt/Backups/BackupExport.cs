@@ -8,16 +8,19 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 /// overwrites in scratch files on this host, and fails the guest's write if it cannot.
 /// </summary>
 internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles files, Hypervisor hypervisor)
+    : IBackupSource
 {
     /// <summary>Allocated beyond the end of each scratch file, and left free besides for the host.</summary>
     private const long ReserveBytes = 1L << 30;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
     private static readonly HostTool Fallocate = new("fallocate", "util-linux", Patience);
+    private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", Patience) { EndsWithDriver = true };
     private static readonly HostTool Shell = new("sh", "dash", TimeSpan.FromDays(30));
 
     private readonly long[] _allocated = new long[guest.Disks.Count];
     private Task _thawing = Task.CompletedTask;
+    private Action? _endGuard;
 
     public GuestFreeze Freeze { get; } = new(guest.Name, files.PrivateOf(guest.Name, "frozen"), hypervisor.VirshAsync);
 
@@ -28,29 +31,31 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
 
     private string Socket => $"{qemu.Folder}/backup.sock";
 
-    public string AddressOf(int disk) => $"nbd+unix:///{DomainXml.TargetOf(disk)}?socket={Socket}";
+    /// <summary>A local file, because a process that hangs on the target must not hold the volume open.</summary>
+    private string StateCopy => files.PrivateOf(guest.Name, "backup-state");
 
-    /// <summary>Runs a process that ends the export if this driver ends, since nobody would tend it then.</summary>
-    public Task GuardAsync(CancellationToken ended)
-    {
-        const string Script = """
-            exec >/dev/null 2>&1
-            tail --pid="$1" --follow /dev/null || exit
-            [ ! -e "$2" ] || virsh --connect qemu:///system "domjobabort $0; domfsthaw $0"
-            """;
-        return Shell.TryRunAsync(ended, "-c", Script, guest.Name, $"{Environment.ProcessId}", JobMark);
-    }
+    public string AddressOf(string volume) => volume == guest.StateVolume
+        ? StateCopy
+        : $"nbd+unix:///{DomainXml.TargetOf(guest.Disks.ToList().IndexOf(volume))}?socket={Socket}";
 
-    /// <summary>Returns whether the guest's file systems were frozen at that moment.</summary>
-    public async Task<bool> BeginAsync()
+    public async Task<Consistency> BeginAsync(CancellationToken ended)
     {
+        // It has no timer to free.
+        var guarded = new CancellationTokenSource();
+        _endGuard = guarded.Cancel;
+        _ = GuardAsync(guarded.Token);
         RequireRoom(guest.Disks.Sum(disk => Math.Min(ReserveBytes, VolumeHooks.BytesOf(disk))));
-        await File.WriteAllTextAsync(JobMark, Definition());
+        await File.WriteAllTextAsync(JobMark, Definition(), CancellationToken.None);
         var isFrozen = qemu.HasAgentChannel && await Freeze.FreezeAsync();
         using var limit = new CancellationTokenSource(Patience);
         await hypervisor.VirshAsync(limit.Token, "backup-begin", guest.Name, JobMark);
         await TendAsync();
-        return isFrozen;
+        if (guest.StateVolume is { } state)
+        {
+            await QemuImg.RunAsync(ended, "convert", "-f", "raw", "-O", "raw", VolumeHooks.DeviceOf(state), StateCopy);
+        }
+
+        return isFrozen ? Consistency.Frozen : Consistency.Crash;
     }
 
     /// <summary>Keeps space allocated ahead of QEMU, so that nobody else takes it, and thaws the guest.</summary>
@@ -87,8 +92,21 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
 
         await _thawing;
         await Freeze.ThawAsync();
+        _endGuard?.Invoke();
+        File.Delete(StateCopy);
 
         static bool IsIdle(string job) => job.Contains("None", StringComparison.Ordinal);
+    }
+
+    /// <summary>Runs a process that ends the export if this driver ends, since nobody would tend it then.</summary>
+    private Task<ToolResult> GuardAsync(CancellationToken ended)
+    {
+        const string Script = """
+            exec >/dev/null 2>&1
+            tail --pid="$1" --follow /dev/null || exit
+            [ ! -e "$2" ] || virsh --connect qemu:///system "domjobabort $0; domfsthaw $0"
+            """;
+        return Shell.TryRunAsync(ended, "-c", Script, guest.Name, $"{Environment.ProcessId}", JobMark);
     }
 
     private void RequireRoom(long bytes)

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.V1;
 
@@ -11,7 +12,7 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 /// <summary>The backups of one guest: a directory for each, named by its time. Any call can hang.</summary>
 internal sealed class BackupFolder(string directory, string cluster, string guest, string? series = null)
 {
-    private const string Manifest = "manifest.json", Partial = ".partial", TimeForm = "yyyyMMdd'T'HHmmss'Z'";
+    private const string Manifest = BackupFiles.Manifest, Partial = ".partial", TimeForm = "yyyyMMdd'T'HHmmss'Z'";
     private const int DirectoriesMax = 100_000;
 
     private readonly string _path = Path.Combine(directory, cluster, guest);
@@ -45,18 +46,25 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
         return Directory.CreateDirectory(PathOf(time) + Partial).FullName;
     }
 
-    /// <summary>Adds the manifest, with what follows from the cluster's name spelled out.</summary>
-    public void Describe(string partial, GuestSpec spec, DateTimeOffset time, bool isFrozen)
+    /// <summary>Adds the manifest to images that were read back. It spells out what the cluster's name gives.</summary>
+    public void Describe(string partial, GuestSpec spec, DateTimeOffset time, Consistency consistency)
     {
         var given = spec.Parameters;
         var parameters = given.Values.Where(one => one.Key != "user-data" && !given.IsSecret(one.Key)).ToDictionary();
         parameters["instance-id"] = spec.InstanceId;
         parameters["mac-addresses"] = string.Join(',', spec.Bridges.Select((_, card) => spec.MacAddressOf(card)));
-        var labels = new JsonObject { ["backup-time"] = NameOf(time), ["backup-frozen"] = isFrozen ? "true" : "false" };
+        var labels = new JsonObject
+        {
+            ["backup-time"] = NameOf(time),
+            ["backup-frozen"] = consistency == Consistency.Frozen ? "true" : "false",
+            ["backup-stopped"] = consistency == Consistency.Stopped ? "true" : "false",
+        };
+        var lengths = new JsonObject(new DirectoryInfo(partial).GetFiles("*.qcow2")
+            .Select(image => KeyValuePair.Create(BackupFiles.LengthPrefix + image.Name, (JsonNode?)$"{image.Length}")));
         var manifest = new JsonObject
         {
             ["kind"] = "Resource",
-            ["metadata"] = new JsonObject { ["name"] = guest, ["labels"] = labels },
+            ["metadata"] = new JsonObject { ["name"] = guest, ["labels"] = labels, ["annotations"] = lengths },
             ["spec"] = new JsonObject
             {
                 ["agent"] = LibvirtCatalogue.Domain.Name,
@@ -77,19 +85,31 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
     }
 
     /// <summary>Removes the oldest backups, but never the one that was just made, whatever the clocks say.</summary>
-    public void Prune(int keep, string newest)
+    /// <remarks>Those that are not verified stay only in the places that verified ones leave free.</remarks>
+    public void Prune(int keep, string newest, DateTimeOffset now)
     {
-        if (Read(newest) is null)
+        if (Read(newest) is not { Verified: true })
         {
             throw new IOException($"the target has not stored {newest}/{Manifest} correctly");
         }
 
-        var expired = List().Where(backup => backup.Path != newest).SkipLast(keep - 1);
-        foreach (var old in expired.Where(backup => !Directory.GetFiles(backup.Path, "*.qcow2").Any(IsInUse)))
+        var expired = List().Where(backup => backup.Path != newest).OrderBy(one => one.Verified).SkipLast(keep - 1);
+        foreach (var old in expired.Select(backup => backup.Path).Where(path => !IsNeeded(path)))
         {
-            Directory.Move(old.Path, old.Path + Partial);
-            Directory.Delete(old.Path + Partial, recursive: true);
+            Directory.Move(old, old + Partial);
+            // A restore may have pinned it just before the move.
+            if (BackupFiles.IsPinned(old + Partial, now))
+            {
+                Directory.Move(old + Partial, old);
+            }
+            else
+            {
+                Directory.Delete(old + Partial, recursive: true);
+            }
         }
+
+        bool IsNeeded(string path) =>
+            BackupFiles.IsPinned(path, now) || Directory.GetFiles(path, "*.qcow2").Any(IsInUse);
     }
 
     /// <summary>QEMU locks some bytes of each image that it has open, as for a restore.</summary>
@@ -125,6 +145,7 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
             var metadata = document.RootElement.GetProperty("metadata");
             var labels = metadata.GetProperty("labels");
             var parameters = document.RootElement.GetProperty("spec").GetProperty("parameters").EnumerateObject();
+            var lengths = BackupFiles.LengthsIn(path);
             return new GuestBackup
             {
                 Path = path,
@@ -132,14 +153,17 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
                 Time = Timestamp.FromDateTimeOffset(DateTimeOffset.ParseExact(
                     $"{labels.GetProperty("backup-time")}", TimeForm, null, DateTimeStyles.AssumeUniversal)),
                 Frozen = $"{labels.GetProperty("backup-frozen")}" == "true",
+                Stopped = labels.TryGetProperty("backup-stopped", out var stopped) && $"{stopped}" == "true",
+                Verified = lengths.Count > 0
+                    && lengths.All(image => BackupFiles.LengthOf($"{path}/{image.Key}") == image.Value),
                 Parameters = { parameters.ToDictionary(one => one.Name, one => $"{one.Value}") },
                 SizeBytes = file.Directory!.GetFiles().Sum(one => one.Length),
             };
         }
-        catch (Exception e) when (
-            e is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
+        catch (Exception e) when (e is JsonException or KeyNotFoundException or InvalidOperationException
+            or FormatException or ArgumentException or FileNotFoundException or DirectoryNotFoundException)
         {
-            // Another program's file.
+            // Another program's file, or a backup that was just removed.
             return null;
         }
     }

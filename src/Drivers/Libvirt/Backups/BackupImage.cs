@@ -3,35 +3,49 @@ using Microkernel.Driver;
 namespace Microkernel.Drivers.Libvirt.Backups;
 
 /// <summary>
-/// Writes and checks the images of a backup. qemu-img ignores a flush that fails while it closes a file, and the kernel
-/// reports that error only once, so a later sync succeeds.
+/// Writes the images of a backup, and reads them back. qemu-img ignores a flush that fails while it closes a file, and
+/// the kernel reports that error only once, so a later sync succeeds.
 /// </summary>
 internal static class BackupImage
 {
-    private static readonly HostTool Shell = new("sh", "dash", TimeSpan.FromDays(30));
+    private static readonly HostTool Shell = new("sh", "dash", TimeSpan.FromDays(30)) { EndsWithDriver = true };
+    private static readonly HostTool Sync = new("sync", "coreutils", BackupRun.StallTimeout);
     private static readonly HostTool Dd = new("dd", "coreutils", BackupRun.StallTimeout);
-    private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", BackupRun.StallTimeout);
+
+    /// <summary>Each compressed cluster is a write of its own, so they are as large as qcow2 allows.</summary>
+    private static readonly string[] Compression = ["-c", "-o", "compression_type=zstd,cluster_size=2M"];
 
     /// <summary>Flushes each write. Unlike "directsync", this also works on a target without O_DIRECT.</summary>
     public static async Task CopyAsync(
-        string from, string format, string to, string progressFile, CancellationToken ended)
+        string from, string to, bool compresses, string progressFile, CancellationToken ended)
     {
         // Zeros that fill less than a cluster of qcow2 would only split one write into several.
-        const string Convert = "exec qemu-img convert -p -t writethrough -S 64k -f raw -O \"$@\" >\"$0\"";
-        if (await Shell.TryRunAsync(ended, "-c", Convert, progressFile, format, from, to) is { ExitCode: not 0 } failed)
+        string[] convert = ["convert", "-p", "-t", "writethrough", "-S", "64k", "-f", "raw", "-O", "qcow2"];
+        var result = await RunAsync(progressFile, [.. convert, .. compresses ? Compression : [], from, to], ended);
+        if (result.ExitCode != 0)
         {
-            throw new ResourceActionException(failed.Output.Split('\n')[0] is [_, ..] words ? words : failed.Ending);
+            throw new ResourceActionException(result.Output.Split('\n')[0] is [_, ..] words ? words : result.Ending);
         }
     }
 
-    /// <summary>Reads the header and the tables from the target, after dropping them from the host's cache.</summary>
-    public static async Task CheckAsync(string image, CancellationToken ended)
+    /// <summary>Drops an image from the host's cache, and compares what the target has with its source.</summary>
+    public static async Task ReadBackAsync(string from, string image, string progressFile, CancellationToken ended)
     {
+        await Sync.RunAsync(ended, image);
         await Dd.RunAsync(ended, $"if={image}", "iflag=nocache", "count=0");
-        if (await QemuImg.TryRunAsync(ended, "check", "-f", "qcow2", image) is { ExitCode: not 0 } failed)
+        string[][] steps =
+            [["check", "-q", "-f", "qcow2", image], ["compare", "-p", "-f", "raw", "-F", "qcow2", from, image]];
+        foreach (var step in steps)
         {
-            throw new ResourceActionException(
-                $"the target has not stored {Path.GetFileName(image)} correctly: qemu-img check {failed.Ending}");
+            if (await RunAsync(progressFile, step, ended) is { ExitCode: not 0 } failed)
+            {
+                throw new ResourceActionException(
+                    $"{Path.GetFileName(image)} cannot be read back as it was written: qemu-img {step[0]}"
+                    + $" {failed.Ending} {failed.Output.Split('\n')[0]}".TrimEnd());
+            }
         }
     }
+
+    private static Task<ToolResult> RunAsync(string progressFile, string[] arguments, CancellationToken ended) =>
+        Shell.TryRunAsync(ended, ["-c", "exec qemu-img \"$@\" >\"$0\"", progressFile, .. arguments]);
 }

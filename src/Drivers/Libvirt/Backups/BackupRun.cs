@@ -4,8 +4,8 @@ using Microkernel.Drivers.Libvirt.Domains;
 
 namespace Microkernel.Drivers.Libvirt.Backups;
 
-/// <summary>Makes one backup. Whatever the target does, the export ends as soon as this is cancelled.</summary>
-internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFolder folder, string progressFile)
+/// <summary>Makes one backup. Whatever the target does, the source is let go as soon as this is cancelled.</summary>
+internal sealed class BackupRun(GuestSpec guest, IBackupSource source, BackupFolder folder, string progressFile)
 {
     /// <summary>Longest time for one percent of a disk.</summary>
     public static readonly TimeSpan StallTimeout = TimeSpan.FromHours(1);
@@ -20,15 +20,9 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
         var partial = await target.CallAsync(() => folder.Begin(time.GetUtcNow()), ended);
         try
         {
-            var (moment, isFrozen) = await CopyAllAsync(partial, time, progress, ended);
-            await target.CallAsync(() => folder.Describe(partial, guest, moment, isFrozen), ended);
-            var written = await target.CallAsync(() => Directory.GetFiles(partial), ended);
-            await Sync.RunAsync(ended, [.. written, partial]).WaitAsync(ended);
-            foreach (var image in written.Where(file => Path.GetExtension(file) == ".qcow2"))
-            {
-                await BackupImage.CheckAsync(image, ended).WaitAsync(ended);
-            }
-
+            var (moment, consistency) = await CopyAllAsync(partial, time, progress, ended);
+            await target.CallAsync(() => folder.Describe(partial, guest, moment, consistency), ended);
+            await Sync.RunAsync(ended, partial).WaitAsync(ended);
             var path = await target.CallAsync(() => folder.Complete(partial, moment), ended);
             await Sync.RunAsync(ended, Path.GetDirectoryName(path)!).WaitAsync(ended);
             return path;
@@ -40,50 +34,44 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
         }
     }
 
-    private async Task<(DateTimeOffset Moment, bool IsFrozen)> CopyAllAsync(
+    private async Task<(DateTimeOffset Moment, Consistency Consistency)> CopyAllAsync(
         string partial, TimeProvider time, Action<int> progress, CancellationToken ended)
     {
         using var copying = CancellationTokenSource.CreateLinkedTokenSource(ended);
-        using var guarded = new CancellationTokenSource();
-        _ = export.GuardAsync(guarded.Token);
         try
         {
-            var isFrozen = await export.BeginAsync();
+            var consistency = await source.BeginAsync(ended);
             var moment = time.GetUtcNow();
-            if (guest.StateVolume is { } state)
+            foreach (var (index, volume) in guest.Volumes.Index())
             {
-                // Through a local file: a process that hangs on the target must not hold the volume open.
-                var local = $"{progressFile}.state";
-                await CopyAsync(VolumeHooks.DeviceOf(state), "raw", local, _ => { }, copying.Token);
-                await CopyAsync(local, "qcow2", $"{partial}/{state}.qcow2", _ => { }, copying.Token);
-                File.Delete(local);
+                var (from, image) = (source.AddressOf(volume), $"{partial}/{volume}.qcow2");
+                await FollowAsync(
+                    () => BackupImage.CopyAsync(from, image, guest.CompressesBackups, progressFile, copying.Token),
+                    percent => Report(2 * index, percent), ended);
+                await FollowAsync(
+                    () => BackupImage.ReadBackAsync(from, image, progressFile, copying.Token),
+                    percent => Report((2 * index) + 1, percent), ended);
             }
 
-            foreach (var (index, disk) in guest.Disks.Index())
-            {
-                await CopyAsync(
-                    export.AddressOf(index), "qcow2", $"{partial}/{disk}.qcow2",
-                    percent => progress(((100 * index) + percent) / guest.Disks.Count), copying.Token);
-            }
-
-            return (moment, isFrozen);
+            return (moment, consistency);
         }
         finally
         {
             await copying.CancelAsync();
-            await export.EndAsync();
-            await guarded.CancelAsync();
+            await source.EndAsync();
         }
+
+        void Report(int pass, int percent) => progress(((100 * pass) + percent) / (2 * guest.Volumes.Count));
     }
 
-    private async Task CopyAsync(string from, string format, string to, Action<int> progress, CancellationToken ended)
+    private async Task FollowAsync(Func<Task> start, Action<int> progress, CancellationToken ended)
     {
         await File.WriteAllTextAsync(progressFile, "", ended);
-        var copy = BackupImage.CopyAsync(from, format, to, progressFile, ended);
-        for (var (percent, since) = (-1, 0L); await Task.WhenAny(copy, Task.Delay(LookInterval, ended)) != copy;)
+        var pass = start();
+        for (var (percent, since) = (-1, 0L); await Task.WhenAny(pass, Task.Delay(LookInterval, ended)) != pass;)
         {
             ended.ThrowIfCancellationRequested();
-            await export.TendAsync();
+            await source.TendAsync();
             if (ReadPercent() is var now && now != percent)
             {
                 (percent, since) = (now, Stopwatch.GetTimestamp());
@@ -95,7 +83,8 @@ internal sealed class BackupRun(GuestSpec guest, BackupExport export, BackupFold
             }
         }
 
-        await copy;
+        await source.TendAsync();
+        await pass;
     }
 
     /// <summary>qemu-img appends "(43.01/100%)" for each percent.</summary>

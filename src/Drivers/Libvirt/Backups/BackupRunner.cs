@@ -7,13 +7,15 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 
 /// <summary>
 /// Runs the backups of this host's guests in the background. The attribute "backup:GUEST" reports the last one as
-/// "ID running PERCENT", "ID done PATH" or "ID failed REASON". The calls for one guest come one at a time.
+/// "ID running PERCENT", "ID done PATH" or "ID failed REASON", and "backed-up:GUEST" the newest good one as "UNIX-TIME
+/// SERIES".
 /// </summary>
 internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, DriverSetup setup)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(15);
 
     private readonly ConcurrentDictionary<string, Standing> _guests = [];
+    private readonly Lock _lock = new();
 
     /// <summary>Whether a backup may have the guest's disks, which then cannot be resized.</summary>
     public bool IsExporting(GuestSpec guest) => ExportOf(guest) is { IsOpen: true };
@@ -24,14 +26,13 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     public DateTimeOffset? NewestOf(string guest) => _guests.GetValueOrDefault(guest)?.Newest;
 
     /// <summary>Starts a backup if one is due, and returns the problem of one that was missed.</summary>
-    public ResourceProblem? Follow(GuestSpec guest)
+    /// <param name="guest">This host is the one to back it up.</param>
+    /// <param name="stopped">Its volumes; null if it runs here.</param>
+    public ResourceProblem? Follow(GuestSpec guest, StoppedVolumes? stopped = null)
     {
+        using var turn = _lock.EnterScope();
         var (standing, now) = (StandingOf(guest), setup.Time.GetUtcNow());
-        if (standing.Work.IsCompleted && ExportOf(guest) is { IsOpen: true } left)
-        {
-            Launch(standing, _ => left.EndAsync());
-        }
-
+        EndLeftExport(guest, standing);
         if (standing.Schedule != guest.Backups)
         {
             if (standing.Schedule is not null && standing.Schedule.Directory != guest.Backups?.Directory)
@@ -49,7 +50,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
 
         if (standing.Work.IsCompleted && now >= standing.NextTry)
         {
-            Start(guest, standing, schedule.Directory, isRequested: false);
+            Start(guest, stopped, schedule.Directory, isRequested: false);
         }
 
         var reason = standing.Failure ?? (schedule.IsMissed(standing.Due, now) ? "it has not ended in time" : null);
@@ -59,8 +60,9 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     }
 
     /// <summary>Starts a backup for an administrator, and returns its id.</summary>
-    public string Request(GuestSpec guest, string? directory)
+    public string Request(GuestSpec guest, string? directory, StoppedVolumes? stopped = null)
     {
+        using var turn = _lock.EnterScope();
         var standing = StandingOf(guest);
         directory ??= guest.Backups?.Directory
             ?? throw new ResourceActionException($"{guest.Name} has no backup-directory, and none was given");
@@ -70,7 +72,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         }
 
         return standing.Work.IsCompleted
-            ? Start(guest, standing, directory, isRequested: true)
+            ? Start(guest, stopped, directory, isRequested: true)
             : throw new ResourceActionException($"a backup of {guest.Name} is under way");
     }
 
@@ -78,15 +80,34 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     public async Task<bool> CancelAsync(GuestSpec guest, TimeSpan patience)
     {
         var standing = StandingOf(guest);
-        standing.Cancel?.Invoke();
+        lock (_lock)
+        {
+            standing.Cancel?.Invoke();
+            standing.Reschedule(null, default);
+            EndLeftExport(guest, standing);
+        }
+
+        await Task.WhenAny(standing.Work, Task.Delay(patience));
+        return standing.Work.IsCompleted && ExportOf(guest) is not { IsOpen: true };
+    }
+
+    /// <summary>Ends the backups of a guest that this host has backed up while it was stopped.</summary>
+    public void Release(string guest)
+    {
+        using var turn = _lock.EnterScope();
+        if (_guests.TryGetValue(guest, out var standing))
+        {
+            standing.CancelOfStopped?.Invoke();
+            standing.Reschedule(null, default);
+        }
+    }
+
+    private void EndLeftExport(GuestSpec guest, Standing standing)
+    {
         if (standing.Work.IsCompleted && ExportOf(guest) is { IsOpen: true } left)
         {
             Launch(standing, _ => left.EndAsync());
         }
-
-        await Task.WhenAny(standing.Work, Task.Delay(patience));
-        standing.Reschedule(null, default);
-        return standing.Work.IsCompleted && ExportOf(guest) is not { IsOpen: true };
     }
 
     private Standing StandingOf(GuestSpec guest) => _guests.GetOrAdd(guest.Name, _ =>
@@ -99,8 +120,9 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     private BackupExport? ExportOf(GuestSpec guest) =>
         QemuProcess.Find(guest.Process) is { } qemu ? new(guest, qemu, files, hypervisor) : null;
 
-    private string Start(GuestSpec guest, Standing standing, string directory, bool isRequested)
+    private string Start(GuestSpec guest, StoppedVolumes? stopped, string directory, bool isRequested)
     {
+        var standing = StandingOf(guest);
         var id = $"{Guid.NewGuid():N}"[..8];
         var schedule = guest.Backups?.Directory.TrimEnd('/') == directory.TrimEnd('/') ? guest.Backups : null;
         Publish(guest, $"{id} running 0");
@@ -108,7 +130,10 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         {
             try
             {
-                var backup = await BackUpAsync(guest, id, directory, schedule, isRequested, ended);
+                var source = (IBackupSource?)stopped ?? ExportOf(guest)
+                    ?? throw new ResourceActionException("a guest of Xen can be backed up only while it is stopped");
+                var backup = await BackUpAsync(guest, source, id, directory, schedule, isRequested, ended);
+                PublishGood(guest, backup);
                 standing.Succeed(schedule, backup.Time.ToDateTimeOffset());
                 Publish(guest, $"{id} done {backup.Path}");
             }
@@ -121,19 +146,25 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
                 }
             }
         });
+        standing.CancelOfStopped = stopped is null ? null : standing.Cancel;
         return id;
     }
 
     private async Task<V1.GuestBackup> BackUpAsync(
-        GuestSpec guest, string id, string directory, BackupSchedule? schedule, bool isRequested,
-        CancellationToken ended)
+        GuestSpec guest, IBackupSource source, string id, string directory, BackupSchedule? schedule,
+        bool isRequested, CancellationToken ended)
     {
-        var export = ExportOf(guest) ?? throw new ResourceActionException("only a running KVM guest can be backed up");
         var target = BackupTarget.Of(directory);
         var folder = new BackupFolder(directory, setup.Session.Cluster, guest.Name, guest.BackupSeries);
         var now = setup.Time.GetUtcNow();
         // The directory knows of the backups that the other host has made.
-        var newest = (await target.CallAsync(folder.List, ended)).FindLast(one => one.Time.ToDateTimeOffset() <= now);
+        var newest = (await target.CallAsync(folder.List, ended))
+            .FindLast(one => one.Verified && one.Time.ToDateTimeOffset() <= now);
+        if (schedule is not null)
+        {
+            PublishGood(guest, newest);
+        }
+
         if (!isRequested && newest is not null && schedule!.NextAfter(newest.Time.ToDateTimeOffset()) > now)
         {
             return newest;
@@ -142,14 +173,15 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         await target.Turn.WaitAsync(ended);
         try
         {
-            var path = await new BackupRun(guest, export, folder, files.PrivateOf(guest.Name, "backup-progress"))
+            var path = await new BackupRun(guest, source, folder, files.ProgressOf(guest.Name))
                 .RunAsync(target, setup.Time, percent => Publish(guest, $"{id} running {percent}"), ended);
-            await target.CallAsync(() => folder.Prune(schedule?.Keep ?? int.MaxValue, path), ended);
+            await target.CallAsync(() => folder.Prune(schedule?.Keep ?? int.MaxValue, path, now), ended);
             return await target.CallAsync(() => BackupFolder.Find(path).Single(), ended);
         }
         finally
         {
             target.Turn.Release();
+            File.Delete(files.ProgressOf(guest.Name));
         }
     }
 
@@ -171,12 +203,20 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     private void Publish(GuestSpec guest, string value) =>
         setup.State.Publish(new AttributeChange { Name = $"backup:{guest.Name}", Value = value });
 
+    private void PublishGood(GuestSpec guest, V1.GuestBackup? backup) => setup.State.Publish(new AttributeChange
+    {
+        Name = $"backed-up:{guest.Name}",
+        Value = backup is null ? "" : $"{backup.Time.Seconds} {guest.BackupSeries}".TrimEnd(),
+    });
+
     /// <summary>The state of one guest's schedule. A result counts only for the schedule it began with.</summary>
     private sealed class Standing
     {
         public Task Work { get; set; } = Task.CompletedTask;
 
         public Action? Cancel { get; set; }
+
+        public Action? CancelOfStopped { get; set; }
 
         public BackupSchedule? Schedule { get; private set; }
 

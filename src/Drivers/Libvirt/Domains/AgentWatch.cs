@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
+using System.Xml.Linq;
 using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Libvirt.Domains;
 
 /// <summary>Finds guests that hang, by asking QEMU's guest agent.</summary>
-internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, Task> virsh, TimeProvider time)
+/// <remarks>libvirt words its errors in the host's language, so they decide nothing.</remarks>
+internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, Task<string>> virsh, TimeProvider time)
 {
     /// <summary>A guest under load can miss a question.</summary>
     private static readonly TimeSpan ReportedAfter = TimeSpan.FromMinutes(1);
@@ -12,12 +14,14 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
     private readonly ConcurrentDictionary<string, long> _silentSince = [];
 
     /// <summary>libvirt's own questions, such as domtime, wait for ever for an agent that has answered once.</summary>
-    public static string[] PingOf(string guest) =>
-        ["qemu-agent-command", "--timeout=5", guest, """{"execute":"guest-ping"}"""];
+    public static string[] QuestionOf(string guest, string command) =>
+        ["qemu-agent-command", "--timeout=5", guest, $$"""{"execute":"{{command}}"}"""];
+
+    public static string[] PingOf(string guest) => QuestionOf(guest, "guest-ping");
 
     public static ResourceProblem? ProblemOf(string guest, TimeSpan silence) => silence < ReportedAfter ? null : new(
         "MK-GUEST-HUNG", $"The guest agent of {guest} does not answer, so the guest may hang.",
-        $"Look at its screen or at 'mkctl vm console {guest}'. Or: mkctl restart {guest}")
+        $"Look at its screen or at 'mkctl vm console {guest}'. Or: mkctl vm reset {guest}")
     { IsCritical = true };
 
     /// <summary>Asks a running guest, and returns for how long its agent has not answered.</summary>
@@ -26,11 +30,12 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
         using var limit = new CancellationTokenSource(patience);
         try
         {
-            await virsh(limit.Token, PingOf(guest.Name));
-        }
-        catch (ResourceActionException e) when (IsAbsent(e) ? guest.RestartsWhenSilentFor is not null : IsTimeout(e))
-        {
-            return time.GetElapsedTime(_silentSince.GetOrAdd(guest.Name, time.GetTimestamp()));
+            if (!await AnswersAsync(guest.Name, limit.Token)
+                && (IsConnected(await virsh(limit.Token, ["dumpxml", guest.Name]))
+                    || guest.RestartsWhenSilentFor is not null))
+            {
+                return time.GetElapsedTime(_silentSince.GetOrAdd(guest.Name, time.GetTimestamp()));
+            }
         }
         catch (OperationCanceledException)
         {
@@ -39,7 +44,7 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
         }
         catch (ResourceActionException)
         {
-            // libvirt is down, or the agent refuses the question.
+            // libvirt is down.
         }
 
         Forget(guest.Name);
@@ -48,12 +53,22 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
 
     public void Forget(string guest) => _silentSince.TryRemove(guest, out _);
 
-    /// <summary>Whether libvirt's answer means that the guest has no agent running.</summary>
-    private static bool IsAbsent(ResourceActionException refusal) =>
-        refusal.Message.Contains("agent is not connected", StringComparison.Ordinal)
-        || refusal.Message.Contains("agent is not configured", StringComparison.Ordinal);
+    /// <summary>Whether a program in the guest has the agent's channel open.</summary>
+    private static bool IsConnected(string definition) => XElement.Parse(definition).Descendants("target").Any(target =>
+        target.Attribute("name")?.Value == "org.qemu.guest_agent.0" && target.Attribute("state")?.Value == "connected");
 
-    private static bool IsTimeout(ResourceActionException refusal) =>
-        refusal.Message.Contains("agent is not responding", StringComparison.Ordinal)
-        || refusal.Message.Contains("agent command timed out", StringComparison.Ordinal);
+    private async Task<bool> AnswersAsync(string guest, CancellationToken limit)
+    {
+        try
+        {
+            await virsh(limit, PingOf(guest));
+            return true;
+        }
+        catch (ResourceActionException e)
+        {
+            // An agent that refuses the question is alive. libvirt passes its words on as they are.
+            return e.Message.Contains("has been disabled", StringComparison.Ordinal)
+                || e.Message.Contains("is not allowed", StringComparison.Ordinal);
+        }
+    }
 }

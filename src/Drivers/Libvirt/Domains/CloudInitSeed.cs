@@ -1,5 +1,4 @@
-using System.Text.Encodings.Web;
-using System.Text.Json;
+using System.Text;
 using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Libvirt.Domains;
@@ -13,7 +12,7 @@ internal static class CloudInitSeed
     public static string MetadataOf(GuestSpec guest)
     {
         var keys = guest.SshKeys.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(key => $"\"{JsonEncodedText.Encode(key, JavaScriptEncoder.UnsafeRelaxedJsonEscaping)}\"");
+            .Select(key => $"\"{string.Concat(key.EnumerateRunes().Select(InYaml))}\"");
         return $"instance-id: \"{guest.InstanceId}\"\nlocal-hostname: \"{guest.Name}\"\n"
             + $"public-keys: [{string.Join(", ", keys)}]\n";
     }
@@ -35,4 +34,8 @@ internal static class CloudInitSeed
             deadline,
             ["-quiet", "-volid", "cidata", "-joliet", "-rock", "-output", files.SeedOf(guest.Name), .. paths]);
     }
+
+    /// <summary>Unlike JSON, YAML does not join two escaped surrogates into one character.</summary>
+    private static string InYaml(Rune character) =>
+        character.Value is >= ' ' and <= '~' and not ('"' or '\\') ? $"{character}" : $"\\U{character.Value:X8}";
 }

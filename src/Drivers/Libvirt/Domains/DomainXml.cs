@@ -18,6 +18,8 @@ internal static class DomainXml
         <input type="tablet" bus="usb"/>
         """;
 
+    private const string NoSleep = """<pm><suspend-to-mem enabled="no"/><suspend-to-disk enabled="no"/></pm>""";
+
     private const string Tpm =
         """<tpm model="tpm-crb"><backend type="emulator" version="2.0" persistent_state="yes"/></tpm>""";
 
@@ -43,6 +45,7 @@ internal static class DomainXml
           {Cpu(guest)}
           {(guest.Machine.IsWindows ? WindowsClock(guest) : "")}
           {(guest.Machine.IsBasic ? "" : "<on_crash>preserve</on_crash>")}
+          {(guest.Machine.MaySleep ? "" : NoSleep)}
           <devices>
             {string.Concat(guest.Disks.Select(Disk))}
             <disk type="file">
@@ -133,13 +136,18 @@ internal static class DomainXml
         $"<clock offset='localtime'>{(guest.IsEmulated ? "" : "<timer name='hypervclock' present='yes'/>")}</clock>";
 
     /// <summary>Desktop editions of Windows use only the first one or two sockets.</summary>
+    /// <remarks>
+    /// libvirt's own check compares the host with its definition of a model, which can have features that QEMU's has
+    /// dropped: libvirt 9.0 demands mpx for Icelake-Server. <see cref="HostCapabilities"/> goes by QEMU's word instead.
+    /// </remarks>
     private static string Cpu(GuestSpec guest)
     {
         var topology = guest.Machine.IsBasic ? "" : $"<topology sockets='1' cores='{guest.Cpus}' threads='1'/>";
         var features = string.Concat(guest.Machine.CpuFeatures.Select(name => $"<feature name='{Escape(name)}'/>"));
         return guest switch
         {
-            { Machine.CpuModel: { } model } => $"<cpu><model>{Escape(model)}</model>{topology}{features}</cpu>",
+            { Machine.CpuModel: { } model } =>
+                $"<cpu check='none'><model>{Escape(model)}</model>{topology}{features}</cpu>",
             { IsEmulated: true } => topology.Length == 0 ? "" : $"<cpu>{topology}</cpu>",
             _ => $"<cpu mode='host-model'>{topology}</cpu>",
         };

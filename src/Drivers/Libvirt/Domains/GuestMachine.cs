@@ -16,6 +16,7 @@ internal sealed partial class GuestMachine
         HasUefi = firmware != "bios";
         HasSecureBoot = firmware == "uefi-secure";
         HasTpm = reader.Flag("tpm") == true;
+        MaySleep = reader.Flag("sleep") != false;
         IsPinned = reader.Text("machine") is not null;
         Type = reader.Text("machine") ?? (HasUefi ? "q35" : "pc");
         if (!TypeForm().IsMatch(Type) || (HasSecureBoot && !IsQ35))
@@ -40,6 +41,8 @@ internal sealed partial class GuestMachine
     public bool HasSecureBoot { get; }
 
     public bool HasTpm { get; }
+
+    public bool MaySleep { get; }
 
     /// <summary>Whether it stores something outside of its disks.</summary>
     public bool HasState => HasUefi || HasTpm;

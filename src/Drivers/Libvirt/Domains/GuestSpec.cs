@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.RegularExpressions;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Backups;
@@ -27,7 +25,7 @@ internal sealed partial class GuestSpec
             throw reader.Wrong("volumes", $"the names of 1 to {DevicesMax} different volumes");
         }
 
-        Id = new Guid(SHA256.HashData(Encoding.UTF8.GetBytes($"{cluster}/{name}")).AsSpan(0, 16));
+        Id = GuestProcess.Of(cluster, name).Id;
         Bridges = reader.List("bridges");
         if (Bridges.Count > DevicesMax || !Bridges.All(InterfaceForm().IsMatch))
         {
@@ -54,6 +52,11 @@ internal sealed partial class GuestSpec
         RestartsWhenSilentFor = reader.Duration("agent-timeout", TimeSpan.FromMinutes(1), TimeSpan.FromDays(1));
         Backups = BackupSchedule.Read(reader);
         BackupSeries = reader.Text("backup-series");
+        CompressesBackups = reader.Flag("backup-compress") == true;
+        ShutdownTimeout = TimeForm().IsMatch(reader.Text("shutdown-timeout") ?? "")
+            ? reader.Duration("shutdown-timeout", TimeSpan.FromSeconds(1), TimeSpan.FromHours(12))
+            : throw reader.Wrong("shutdown-timeout", "a time in h, m and s, such as 30m");
+        StaysOffAfterShutdown = reader.OneOf("on-shutdown", "restart", "stay-off") == "stay-off";
         MigrationRateMiB = reader.Text("migration-rate") is { } rate
             ? AgentSize.ParseMiB(rate) ?? throw reader.Wrong("migration-rate", AgentSize.Expected)
             : null;
@@ -110,6 +113,13 @@ internal sealed partial class GuestSpec
 
     public string? BackupSeries { get; }
 
+    public bool CompressesBackups { get; }
+
+    /// <summary>How long it may take to shut down before its power is cut; null for the default.</summary>
+    public TimeSpan? ShutdownTimeout { get; }
+
+    public bool StaysOffAfterShutdown { get; }
+
     /// <summary>Per second; null for no limit.</summary>
     public long? MigrationRateMiB { get; }
 
@@ -146,6 +156,10 @@ internal sealed partial class GuestSpec
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9-]{0,39}\z")]
     private static partial Regex NameForm();
+
+    /// <summary>The core reads the time too, and knows fewer units.</summary>
+    [GeneratedRegex(@"^([0-9]+h)?([0-9]+m)?([0-9]+s)?\z")]
+    private static partial Regex TimeForm();
 
     [GeneratedRegex(@"^[A-Za-z0-9_.-]{1,15}\z")]
     private static partial Regex InterfaceForm();

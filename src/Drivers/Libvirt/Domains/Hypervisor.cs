@@ -15,9 +15,6 @@ internal abstract class Hypervisor(string driver) : IHypervisor
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>A guest that is still booting misses the power button.</summary>
-    private static readonly TimeSpan ButtonInterval = TimeSpan.FromSeconds(15);
-
     /// <summary>The socket of libvirt's daemon for this hypervisor, or else of its single daemon.</summary>
     public string Socket => $"/run/libvirt/virt{driver}d-sock" is var own && File.Exists(own)
         ? own
@@ -62,26 +59,30 @@ internal abstract class Hypervisor(string driver) : IHypervisor
     public async Task<string> VirshAsync(CancellationToken deadline, params IReadOnlyList<string> arguments) =>
         (await Virsh.RunAsync(deadline, ["-q", "-c", $"{driver}:///system", .. arguments])).Trim();
 
-    /// <summary>Asks the guest to shut down, and cuts its power after two thirds of the time.</summary>
-    public async Task StopAsync(GuestProcess process, TimeSpan timeout, CancellationToken deadline)
+    /// <summary>Asks the guest to shut down, and returns whether its power had to be cut although it lived.</summary>
+    public async Task<bool> StopAsync(GuestProcess process, StopBudget budget, CancellationToken deadline)
     {
-        var begun = Stopwatch.GetTimestamp();
-        var step = TimeSpan.FromTicks(Math.Min(ButtonInterval.Ticks, timeout.Ticks / 6));
-        var canShutDown = await HasAsync(process, deadline)
-            && (await StateAsync(process, step, deadline))?.StartsWith("crashed", StringComparison.Ordinal) != true;
+        var state = await HasAsync(process, deadline) ? await StateAsync(process, budget.Step, deadline) : null;
+        var hasFailed = state is DomainAgent.Suspended || state?.Split(' ')[0] == "crashed";
+        if (state?.Split(' ')[0] == "pmsuspended")
+        {
+            await TryVirshAsync(budget.Step, "dompmwakeup", $"{process.Id}");
+        }
+
         using var pressing = CancellationTokenSource.CreateLinkedTokenSource(deadline);
         var button = Task.CompletedTask;
-        while (canShutDown && await HasAsync(process, deadline)
-            && Stopwatch.GetElapsedTime(begun) + step <= timeout * 2 / 3)
+        while (!hasFailed && budget.GraceLeft > TimeSpan.Zero && await HasAsync(process, deadline))
         {
             // A slow virsh is left to finish: on a busy host, a new one would be no quicker.
             button = button.IsCompleted ? VirshAsync(pressing.Token, "shutdown", $"{process.Id}") : button;
-            await WaitForEndAsync(process, step, deadline);
+            await WaitForEndAsync(process, budget.GraceLeft < budget.Step ? budget.GraceLeft : budget.Step, deadline);
         }
 
         await pressing.CancelAsync();
+        var isCut = !hasFailed && await HasAsync(process, deadline);
+        await PowerOffAsync(process, budget.Step, deadline);
         await button.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await PowerOffAsync(process, step, deadline);
+        return isCut;
     }
 
     public async Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)

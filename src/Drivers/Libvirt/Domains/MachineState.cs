@@ -56,15 +56,15 @@ internal sealed class MachineState(GuestFiles files)
     }
 
     /// <summary>Saves the last changes of a guest that this driver or an earlier one has followed.</summary>
-    public void Finish(GuestSpec guest)
+    public void Finish(GuestProcess guest, string? volume)
     {
         _copies.TryRemove(guest.Name, out var copy);
         copy?.Save(isLast: true);
         if (File.Exists(files.StateMarkOf(guest.Name)))
         {
-            if (copy is null && guest.StateVolume is { } volume)
+            if (copy is null && volume is not null)
             {
-                new Copy(guest.Process, volume).Save(isLast: true);
+                new Copy(guest, volume).Save(isLast: true);
             }
 
             File.Delete(files.StateMarkOf(guest.Name));

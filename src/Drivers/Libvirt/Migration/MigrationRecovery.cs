@@ -42,6 +42,12 @@ internal sealed class MigrationRecovery(MigrationRecords records, VolumeHooks vo
         var turn = await records.Turns.TakeAsync(guest, interrupts: action != ResourceAction.MigrateFrom, deadline);
         try
         {
+            if (action == ResourceAction.Stop && !IsArriving(guest) && !await hypervisor.HasAsync(process, deadline))
+            {
+                // Only volumes are left, which a stop does not depend on.
+                return turn;
+            }
+
             return await TrySettleAsync(guest, patience, deadline) is { } failure
                 && action == ResourceAction.Start && IsArriving(guest)
                 ? throw new ResourceActionException($"a migration of {guest} has not been undone yet: {failure}")

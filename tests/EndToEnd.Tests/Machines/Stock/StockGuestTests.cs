@@ -34,10 +34,9 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
         await RefusedAsync($"move plain {Cluster.Beside(host).Name}", "no bridge br1");
         Assert.Contains("no bridge br1", $"{await Cluster.Workstation.DrillAsync(N1)}", StringComparison.Ordinal);
         await RefusedAsync("set plain next.memory=1T", "make room first");
-        await MkctlAsync("set plain next.bridges=br9");
-        await WaitForAsync(status => status.Resources.Any(one => one.Obstacles.Count > 1), "no host has br9");
-        await RefusedAsync("restart plain", "no bridge br9");
-        await MkctlAsync($"set plain next.bridges= next.memory=48M iso={Cd}");
+        await RefusedAsync("set plain next.bridges=br9 --force", "no bridge br9");
+        await RefusedAsync("set plain next.cpu-model=Haswel", "no CPU model Haswel");
+        await MkctlAsync($"set plain next.memory=48M iso={Cd}");
         await host.RunAsync($"until virsh domblklist plain | grep {Cd}; do sleep 2; done");
         Assert.Equal(1, await BootsAsync("plain", host));
 
