@@ -17,7 +17,16 @@ internal static class UnsafeSettings
         DrbdModule.IsLoaded ? [new() { Name = Version, Value = DrbdModule.IsNine ? "9" : "8.4" }] : [];
 
     public static ResourceProblem? OfThisHost(DrbdResource resource) =>
-        Of(resource, resource.Volume is null ? O2cbSeconds("/sys/kernel/config/cluster") : null);
+        Of(resource, resource.Volume is null ? O2cbSeconds("/sys/kernel/config/cluster") : null)
+        ?? OfSelinux(resource, "/sys/fs/selinux/enforce");
+
+    /// <summary>The kernel starts the handler that fences, so SELinux confines it, unlike our services.</summary>
+    public static ResourceProblem? OfSelinux(DrbdResource resource, string modeFile) =>
+        resource.Spec.AsksCore && File.Exists(modeFile) && File.ReadAllText(modeFile).Trim() == "1"
+            ? new(
+                Code, $"SELinux may keep DRBD from having a lost host fenced, and {resource.Name} would then hang.",
+                "We ship no policy for that yet. Run 'setenforce 0', and set SELINUX=permissive in its configuration.")
+            : null;
 
     /// <summary>Returns the first one. Pure.</summary>
     public static ResourceProblem? Of(DrbdResource resource, long? o2cbSeconds)

@@ -115,6 +115,18 @@ public sealed class VerificationTests : IDisposable
     public void Setting_ThatFailsWhenAHostIsLost_IsReported(string name, string value, long? o2cb, bool isReported) =>
         Assert.Equal(isReported, UnsafeSettings.Of(Suspect(State("Primary"), true, name, value), o2cb) is not null);
 
+    [Theory]
+    [InlineData("1", "MK-STORAGE-UNSAFE")]
+    [InlineData("0", null)]
+    public void Selinux_IsReportedOnlyWhileItEnforces(string mode, string? code)
+    {
+        using var folder = new TestFolder();
+        File.WriteAllText(folder.File("enforce"), mode);
+        var resource = Suspect(State("Primary"), true, "fencing", "resource-and-stonith");
+
+        Assert.Equal(code, UnsafeSettings.OfSelinux(resource, folder.File("enforce"))?.Code);
+    }
+
     [Fact]
     public void Drbd9_BesideDrbd84_IsReported()
     {
