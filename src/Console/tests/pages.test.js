@@ -7,7 +7,7 @@ import { Severity } from "../generated/microkernel/v1/event_pb.js";
 import { Advice, RunState } from "../generated/microkernel/v1/status_pb.js";
 import { checkAccess, go, picture } from "./browser.js";
 import { visit } from "./visit.js";
-import { busy, crisis, founded, large, office, resource, storage } from "./worlds.js";
+import { busy, crisis, founded, large, node, object, office, resource, status, storage } from "./worlds.js";
 
 const addresses = [
   "",
@@ -304,5 +304,50 @@ test("names and messages of others stay text", () => {
   return visit(world, async (page) => {
     await page.getByText("<img src=x onerror=alert(1)><b>bold</b>").waitFor();
     assert.equal(await page.locator(".problems img, .problems b").count(), 0);
+  });
+});
+
+test("a guest is listed with its address and backup, and can be powered off, reset or left off", () => {
+  const agent = "libvirt:domain";
+  const world = {
+    status: status(
+      [node("vapp1"), node("vapp2")],
+      [resource("shop", ["vapp2"], { agent }), resource("mail", [], { agent, disabled: true })],
+    ),
+    objects: ["shop", "mail"].map((name) => object(name, "resource", { agent, allowMigrate: true })),
+    guests: [
+      {
+        name: "shop",
+        domain: "web",
+        node: "vapp2",
+        addresses: ["10.1.4.20"],
+        lastBackup: { seconds: BigInt(Date.now() - 7_500_000) / 1000n },
+      },
+      { name: "mail", domain: "mail" },
+    ],
+  };
+  return visit(world, async (page) => {
+    await go(page, "#/storage");
+    const row = page.getByRole("row", { name: "shop" });
+    await row.getByText("10.1.4.20").waitFor();
+    await row.getByText("Last good backup 2 h ago").waitFor();
+    await checkAccess(page);
+    await picture(page, "guests");
+
+    for (const [label, isTyped, done] of [
+      ["Power off", true, "shop is off."],
+      ["Reset", true, "shop is reset."],
+      ["Stay off after a shutdown", false, "shop stays off"],
+    ]) {
+      await row.getByRole("button", { name: "More actions" }).click();
+      await page.getByRole("menuitem", { name: label }).click();
+      if (isTyped) await page.getByRole("dialog").getByRole("textbox").fill("shop");
+      await page.getByRole("dialog").getByRole("button", { name: label }).click();
+      await page.getByText(done).waitFor();
+    }
+
+    const targets = [...world.asked.PowerOffGuest, ...world.asked.ResetGuest].map(({ node, guest }) => `${guest} on ${node}`);
+    assert.deepEqual(targets, ["web on vapp2", "web on vapp2"]);
+    assert.equal(world.asked.Apply.at(-1).objects[0].spec.value.parameters["on-shutdown"], "stay-off");
   });
 });

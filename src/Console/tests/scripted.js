@@ -9,6 +9,7 @@ import { KV, Maintenance } from "../generated/etcdserverpb/rpc_pb.js";
 import { DrillService } from "../generated/microkernel/v1/drill_service_pb.js";
 import { EventService } from "../generated/microkernel/v1/event_pb.js";
 import { FencingService } from "../generated/microkernel/v1/fencing_service_pb.js";
+import { GuestService } from "../generated/microkernel/v1/guest_pb.js";
 import { HistoryService } from "../generated/microkernel/v1/history_service_pb.js";
 import { IdentityService } from "../generated/microkernel/v1/identity_pb.js";
 import { NodeDriverService } from "../generated/microkernel/v1/node_driver_service_pb.js";
@@ -25,6 +26,7 @@ const services = [
   DrillService,
   EventService,
   FencingService,
+  GuestService,
   HistoryService,
   IdentityService,
   IncidentService,
@@ -105,6 +107,7 @@ const answersOf = (world, declare) => ({
     world.hasJournal === false ? unavailable : recall(world.history ?? [], request).map((value) => ({ answer: { case: "record", value } })),
   ListIncidents: () => (world.incidents ?? []).map((incident) => ({ incident })),
   ListFencings: () => ({ fencings: world.fencings }),
+  ListGuests: () => ({ guests: world.guests }),
   GetDrill: () => ({ report: world.drill }),
   GetDriver: () => ({ agents: Object.keys(world.agents ?? {}), instances: [{}] }),
   Expand: (request) => world.expand?.(request),

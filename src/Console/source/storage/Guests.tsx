@@ -1,9 +1,11 @@
-import { GuestService } from "../../generated/microkernel/v1/guest_pb.js";
+import { GuestService, type Guest as Listed } from "../../generated/microkernel/v1/guest_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { RunState } from "../../generated/microkernel/v1/status_pb.js";
+import { guests as service } from "../api/clients";
 import { specOf } from "../api/objects";
 import { may } from "../api/session";
 import { head, nodes } from "../api/status";
+import { useAnswer } from "../api/useAnswer";
 import { to } from "../app/route";
 import { NodeLinks } from "../node/NodeLinks";
 import { Ago } from "../components/Ago";
@@ -12,9 +14,17 @@ import { Offers } from "../components/Offers";
 import { ofResource } from "../components/displayState";
 import { move } from "../resource/actions";
 import { alone } from "../resource/whole";
+import { guestOffers } from "./guestActions";
 
 /** Virtual machines, where they run and where they go. */
 export function Guests({ guests }: { guests: readonly ResourceStatus[] }) {
+  const hasOwn = guests.some(({ agent }) => agent === "libvirt:domain");
+  // The list changes with the guests' places, and with two kinds of attributes of their hosts.
+  const reports = nodes.value.flatMap(({ attributes }) =>
+    Object.entries(attributes).filter(([name]) => /^(addresses|backed-up):/.test(name)),
+  );
+  const occasion = JSON.stringify([guests.map((one) => [one.name, one.nodes, one.state]), reports]);
+  const listed = useAnswer(hasOwn ? "guests" : "", (call) => service.listGuests({}, call), occasion).value?.guests;
   return (
     <>
       <table class="even">
@@ -23,11 +33,12 @@ export function Guests({ guests }: { guests: readonly ResourceStatus[] }) {
             <th scope="col">Guest</th>
             <th scope="col">State</th>
             <th scope="col">Runs on</th>
+            {listed && <th scope="col">Address and backup</th>}
           </tr>
         </thead>
         <tbody>
           {guests.map((guest) => (
-            <Guest key={guest.name} guest={guest} />
+            <Guest key={guest.name} guest={guest} listed={listed} />
           ))}
         </tbody>
       </table>
@@ -36,7 +47,8 @@ export function Guests({ guests }: { guests: readonly ResourceStatus[] }) {
   );
 }
 
-function Guest({ guest }: { guest: ResourceStatus }) {
+function Guest({ guest, listed }: { guest: ResourceStatus; listed: readonly Listed[] | undefined }) {
+  const own = listed?.find(({ name }) => name === guest.name);
   const leaving = guest.instances.find((one) => one.migratingTo && one.state === RunState.MIGRATING);
   const isAlone = !guest.group && !guest.cloned && guest.nodes.length > 0 && !leaving;
   return (
@@ -68,8 +80,28 @@ function Guest({ guest }: { guest: ResourceStatus }) {
         <p class="faint">
           {specOf("resource", guest.name)?.allowMigrate ? "Keeps running when it moves" : "Is shut down and started again when it moves"}
         </p>
-        {isAlone && head.value?.quorate && <Offers offers={[move([alone(guest)])]} />}
+        {head.value?.quorate && (
+          <Offers offers={[...(isAlone ? [move([alone(guest)])] : []), ...(own ? guestOffers(own) : [])]} buttonsMax={1} />
+        )}
       </td>
+      {listed && (
+        <td>
+          {own && (
+            <>
+              {own.addresses.join(", ") || "No address is known"}
+              <p class="faint">
+                {own.lastBackup ? (
+                  <>
+                    Last good backup <Ago time={own.lastBackup} suffix=" ago" />
+                  </>
+                ) : (
+                  "No good backup is known"
+                )}
+              </p>
+            </>
+          )}
+        </td>
+      )}
     </tr>
   );
 }

@@ -1,0 +1,50 @@
+// What can be done with the guests that the cluster has created, besides what can be done with any resource.
+import { type Guest, GuestService } from "../../generated/microkernel/v1/guest_pb.js";
+import { guests, patient } from "../api/clients";
+import { specOf } from "../api/objects";
+import type { Action } from "../components/question";
+import { changing } from "../configuration/actions";
+
+const danger = "It loses what it has not written to its disks.";
+
+const powerOff = ({ name, node, domain }: Guest): Action => ({
+  label: "Power off",
+  needs: GuestService.method.powerOffGuest,
+  question: { title: `Cut the power of ${name}?`, text: ["It stays off until somebody starts it again."], dangers: [danger], typed: name },
+  run: async () => {
+    await guests.powerOffGuest({ node, guest: domain }, patient);
+    return `${name} is off.`;
+  },
+});
+
+const reset = ({ name, node, domain }: Guest): Action => ({
+  label: "Reset",
+  needs: GuestService.method.resetGuest,
+  question: { title: `Press the reset button of ${name}?`, text: ["It boots again at once."], dangers: [danger], typed: name },
+  run: async () => {
+    await guests.resetGuest({ node, guest: domain });
+    return `${name} is reset.`;
+  },
+});
+
+export const staysOff = (name: string) => specOf("resource", name)?.parameters["on-shutdown"] === "stay-off";
+
+function afterShutdown(name: string): Action {
+  const [value, label, outcome] = staysOff(name)
+    ? ["restart", "Restart after a shutdown", "is started again"]
+    : ["stay-off", "Stay off after a shutdown", "stays off"];
+  return changing(
+    [`Resource/${name}`],
+    ({ spec }) => {
+      if (spec.case === "resource") spec.value.parameters["on-shutdown"] = value;
+    },
+    {
+      label,
+      title: `${label}?`,
+      text: [`When ${name} is shut down from inside, it ${outcome}. After a crash it is always restarted.`],
+      done: `${name} ${outcome} after a shutdown from inside.`,
+    },
+  );
+}
+
+export const guestOffers = (guest: Guest): Action[] => [...(guest.node ? [powerOff(guest), reset(guest)] : []), afterShutdown(guest.name)];
