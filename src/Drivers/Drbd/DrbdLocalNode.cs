@@ -84,7 +84,11 @@ internal sealed class DrbdLocalNode(
             await PrepareDisksAsync(deadline);
         }
 
-        await _drbdadm.RunAsync(deadline, "adjust", Name);
+        string[] adjust = ["adjust", Name];
+        if (await _drbdadm.OutlastAsync(deadline, adjust) is { ExitCode: not 0 } failed)
+        {
+            throw _drbdadm.Failure(failed, adjust);
+        }
     }
 
     /// <summary>Ends it on this node; the configuration stays for operators.</summary>

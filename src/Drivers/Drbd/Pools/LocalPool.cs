@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Kernel;
@@ -11,7 +13,12 @@ internal sealed class LocalPool(string name, IStatePublisher state)
     public const string RemoveDuplicate = "remove the disk that was replaced";
 
     /// <summary>Space that was found free must still be so when it is taken.</summary>
-    private static readonly SemaphoreSlim Turn = new(1);
+    private static readonly ConcurrentDictionary<string, SemaphoreSlim> Turns = [];
+
+    /// <summary>What each pool held at the end of its last turn, so that many starts share one report of LVM.</summary>
+    private static readonly ConcurrentDictionary<string, (PoolContents Contents, long Time)> Settled = [];
+
+    private static readonly TimeSpan SettledFor = TimeSpan.FromMinutes(1);
 
     private static readonly HostTool Drbdmeta = new("drbdmeta", "drbd-utils", DrbdParts.ToolTimeout);
     private static readonly HostTool Dmsetup = new("dmsetup", "dmsetup", DrbdParts.ToolTimeout);
@@ -51,6 +58,11 @@ internal sealed class LocalPool(string name, IStatePublisher state)
 
     public void Publish(PoolContents? contents)
     {
+        if (contents is null)
+        {
+            Settled.TryRemove(name, out _);
+        }
+
         PoolMetrics.Record(name, contents);
         state.Publish(PeerCopy.Erases(name));
         state.Publish(new AttributeChange { Name = $"pool:{name}", Value = $"{contents}" });
@@ -74,8 +86,15 @@ internal sealed class LocalPool(string name, IStatePublisher state)
 
     /// <summary>Makes a volume's copy ready for DRBD; returns whether it is a new one.</summary>
     /// <remarks>Without a size, only a copy that exists is taken.</remarks>
-    public Task<bool> ProvideAsync(string volume, long? newMiB, int minor, CancellationToken deadline) => ChangeAsync(
-        async contents =>
+    public async Task<bool> ProvideAsync(string volume, long? newMiB, int minor, CancellationToken deadline)
+    {
+        return !IsReady() && await ChangeAsync(ProvideAsync, IsReady, deadline);
+
+        bool IsReady() => Settled.TryGetValue(name, out var last) && Stopwatch.GetElapsedTime(last.Time) < SettledFor
+            && last.Contents.HasFinished(volume)
+            && File.Exists(PathOf(name, volume)) && File.Exists(PathOf(name, PoolContents.MetadataOf(volume)));
+
+        async Task<bool> ProvideAsync(PoolContents contents)
         {
             var sizeMiB = newMiB ?? contents.Parts.GetValueOrDefault(volume)?.SizeMiB
                 ?? throw new ResourceActionException($"a new copy of {volume} needs the pool on the other host");
@@ -91,8 +110,8 @@ internal sealed class LocalPool(string name, IStatePublisher state)
             }
 
             return steps.Count > 0;
-        },
-        deadline);
+        }
+    }
 
     /// <summary>Enlarges a copy by space that is erased first, since DRBD may take it at any time afterwards.</summary>
     public async Task GrowAsync(string volume, long sizeMiB, Action<string> progress, CancellationToken deadline)
@@ -193,24 +212,35 @@ internal sealed class LocalPool(string name, IStatePublisher state)
             : Drbdmeta.RunAsync(deadline, "--force", $"{minor}", "v08", device, "flex-external", "create-md");
     }
 
-    private async Task<bool> ChangeAsync(Func<PoolContents, Task<bool>> change, CancellationToken deadline)
+    private Task<bool> ChangeAsync(Func<PoolContents, Task<bool>> change, CancellationToken deadline) =>
+        ChangeAsync(change, () => false, deadline);
+
+    private async Task<bool> ChangeAsync(
+        Func<PoolContents, Task<bool>> change, Func<bool> isNeedless, CancellationToken deadline)
     {
-        await Turn.WaitAsync(deadline);
+        var turn = Turns.GetOrAdd(name, _ => new(1));
+        await turn.WaitAsync(deadline);
         try
         {
+            if (isNeedless())
+            {
+                return false;
+            }
+
+            Settled.TryRemove(name, out _);
             var contents = await ReadAsync(deadline)
                 ?? throw new ResourceActionException(Outcome.FailedHere, $"the disk of the pool {name} is missing");
             var hasChanged = await change(contents);
-            if (hasChanged)
+            if ((hasChanged ? await ReadAsync(deadline) : contents) is { } settled)
             {
-                await ReadAsync(deadline);
+                Settled[name] = (settled, Stopwatch.GetTimestamp());
             }
 
             return hasChanged;
         }
         finally
         {
-            Turn.Release();
+            turn.Release();
         }
     }
 }

@@ -39,6 +39,10 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
     public long NeededMiB(string volume, long sizeMiB) =>
         Math.Max(0, sizeMiB - SizeOf(volume)) + Math.Max(0, MetadataMiB(sizeMiB) - SizeOf(MetadataOf(volume)));
 
+    /// <summary>Returns whether a volume's copy is ready for DRBD.</summary>
+    public bool HasFinished(string volume) =>
+        Parts.ContainsKey(volume) && Parts.GetValueOrDefault(MetadataOf(volume)) is { IsUnfinished: false };
+
     public long SizeOf(string part) => Parts.GetValueOrDefault(part)?.SizeMiB ?? 0;
 
     /// <summary>Returns the value of the attribute "pool:NAME", as "508 440 data=64".</summary>

@@ -107,7 +107,7 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
     private async Task EndSharingAsync(CancellationToken deadline)
     {
         string[] forbid = ["net-options", "--allow-two-primaries=no", resource.Name];
-        var result = await DrbdParts.Drbdadm.TryRunAsync(deadline, forbid);
+        var result = await DrbdParts.Drbdadm.OutlastAsync(deadline, forbid);
         // DRBD 8.4 drops the options of a connection that stands alone, and takes them from the file when it connects.
         if (result.ExitCode != 0 && await parts.Module.LookAsync(resource.Name, deadline) is { } state
             && !state.Connections.All(peer => peer.IsStandingAlone))
@@ -137,7 +137,12 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
                 }
 
                 await File.WriteAllTextAsync(PathOf("shared"), "", deadline);
-                await DrbdParts.Drbdadm.RunAsync(deadline, "net-options", "--allow-two-primaries=yes", resource.Name);
+                string[] allow = ["net-options", "--allow-two-primaries=yes", resource.Name];
+                if (await DrbdParts.Drbdadm.OutlastAsync(deadline, allow) is { ExitCode: not 0 } failed)
+                {
+                    throw DrbdParts.Drbdadm.Failure(failed, allow);
+                }
+
                 await PromoteAsync(deadline);
                 break;
             case "close":
