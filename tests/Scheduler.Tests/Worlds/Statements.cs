@@ -16,6 +16,7 @@ internal sealed class Statements(World world)
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
         "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly",
         "shut-out", "role-unknown", "claimed", "noncritical", "needs-no-fencing", "avoided", "fence-requested",
+        "last-resort",
     ];
 
     public void Do(string[] words)
@@ -266,6 +267,7 @@ internal sealed class Statements(World world)
         RoleUnknown = options.ContainsKey("role-unknown"),
         Reloadable = options.ContainsKey("reloadable"),
         MayNotFence = options.ContainsKey("costly"),
+        FencesAsLastResort = options.ContainsKey("last-resort"),
         DependsOn = options.TryGetValue("after", out var after) ? after.Split(',') : [],
         Unfit = options.GetValueOrDefault("unfit")?.Replace('-', ' '),
         MigratedTo = options.GetValueOrDefault("moved-to"),
