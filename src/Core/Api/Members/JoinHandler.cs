@@ -166,7 +166,8 @@ internal sealed class JoinHandler(
         return twin is null
             ? member
             : throw new RpcException(new Status(StatusCode.AlreadyExists,
-                $"{twin.Name} belongs to the cluster with this name or address"));
+                $"{twin.Name} belongs to the cluster with this name or address. "
+                + $"If its host was reinstalled, run this on a node: mkctl node replace {twin.Name}"));
     }
 
     /// <summary>The Node, with what manifests have said of it before it joined, and its place on the rings.</summary>

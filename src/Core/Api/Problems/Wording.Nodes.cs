@@ -25,7 +25,9 @@ internal static partial class Wording
         ProblemKind.NodeLeft.About("Node", node,
             $"{node} {(wasFenced ? "was fenced while it was leaving, and is out of service" : "has left gracefully")}. "
             + $"What is started there by hand is unknown until it returns.",
-            $"If it is off, power it on. Otherwise: mkctl node up {node}", Advice.Rejoin, Advice.PowerOn);
+            $"If it is off, power it on. Otherwise: mkctl node up {node}. "
+            + $"If it was reinstalled: mkctl node replace {node}",
+            Advice.Rejoin, Advice.PowerOn);
 
     public static Problem NodeLeftForPatch(string node, string job) =>
         ProblemKind.NodeLeft.About("Node", node,
@@ -50,7 +52,8 @@ internal static partial class Wording
             : hasReported ? "Its core has reported since, but it joins only when heartbeats pass both ways. "
                 + "If this lasts, check its heartbeat driver, and that no firewall drops the rings' UDP port. "
                 + $"If it is off again: mkctl node power-on {node}"
-            : $"Find out why it was lost. It joins by itself once it has power: mkctl node power-on {node}",
+            : $"Find out why it was lost. It joins by itself once it has power: mkctl node power-on {node}. "
+                + $"If it was reinstalled: mkctl node replace {node}",
             cannotJoin ? [] : [Advice.PowerOn]);
 
     public static Problem NodeLeftBehind(string node, string reason, bool isWitness) =>

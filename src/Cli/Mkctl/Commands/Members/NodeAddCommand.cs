@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.Bootstrap;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
 using Microkernel.V1;
 
@@ -42,6 +43,15 @@ internal sealed class NodeAddCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var node = session.Value(_node);
+        var status = await session.ReadStatusAsync($"Looking for {node}", cancellation);
+        if (status.Nodes.Any(one => one.Name == node && one is { Id: > 0, CoreEpoch: > 0 })
+            && !status.Pending.Any(one => one.Kind == PendingKind.Join && one.About?.Name == node))
+        {
+            throw new CommandFailure(
+                ExitCodes.Refused, $"{node} is already a node of this cluster, so no other host can join as {node}.",
+                $"If its host was reinstalled or is gone: mkctl node replace {node}");
+        }
+
         var line = await JoinCommandLine.CreateAsync(
             session, node, session.Value(_witness), session.Value(_lifetime), cancellation);
         session.Print(StructuredResult.Of(("node", node), ("run", line)), [line], () => session.Out.WriteLine(line));
