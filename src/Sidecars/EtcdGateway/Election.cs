@@ -7,7 +7,11 @@ namespace Microkernel.EtcdGateway;
 /// <summary>One reading of the keys that say who leads a gateway's clients, and who could.</summary>
 internal sealed class Election(GatewaySettings settings, ResponseHeader header, List<KeyValue> keys, bool isHeld)
 {
-    private static readonly string[] OfPatroni = ["initialize", "config", "sync", "failover", PatroniKeys.Members];
+    private static readonly string[] OfPatroni =
+    [
+        "initialize", "config", "sync", "failover", "status",
+        PatroniKeys.Members, PatroniKeys.Keepers, PatroniKeys.Restarts, PatroniKeys.Copies,
+    ];
 
     /// <summary>Whether they are of another history, and say nothing about the present.</summary>
     public bool IsHeld => isHeld;
@@ -16,8 +20,9 @@ internal sealed class Election(GatewaySettings settings, ResponseHeader header, 
 
     public KeyValue? Leader => Find(settings.LeaderKeyOrDefault);
 
-    public LastLeader? LastLeader =>
-        Leader is { } pair ? new(header.RaftTerm, pair.ModRevision, pair.Value.ToStringUtf8()) : null;
+    public LastLeader? LastLeader => Leader is { } pair && pair.Value.ToStringUtf8() != PatroniKeys.Undecided
+        ? new(header.RaftTerm, pair.ModRevision, pair.Value.ToStringUtf8())
+        : null;
 
     public PatroniKeys Patroni => field ??= new(
         Below(settings.Folder).ToDictionary(pair => pair.Key, pair => pair.Value.Value.ToStringUtf8()));

@@ -124,6 +124,12 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-resume":
                 await ResumeAsync(operation, ct);
                 break;
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") is DatabaseCommands.Restart
+                or DatabaseCommands.AcceptLoss or DatabaseCommands.Reset or DatabaseCommands.Forget:
+                var served = gateways.Serve(resource) ?? throw new ResourceActionException("it is not running");
+                var keys = await Election.ReadAsync(served, gateways.Core, ct);
+                await new DatabaseCommands(served, gateways.Core, keys).RunAsync(operation, ct);
+                break;
             case ResourceAction.MigrateTo or ResourceAction.MigrateFrom or ResourceAction.Reload:
                 throw new ResourceActionException(Outcome.FailedHere, $"{Name} has no action {operation.Action}");
         }

@@ -19,6 +19,9 @@ internal sealed record GatewayReport(string Score)
 
     public LastLeader? LastLeader { get; init; }
 
+    /// <inheritdoc cref="Patroni.PatroniKeys.LastRestartOf"/>
+    public string LastRestart { get; init; } = "";
+
     /// <summary>For keys that are not Patroni's, or not yet.</summary>
     public static GatewayReport OfKey(string key, LastLeader? leader, string node) =>
         leader is null ? new(Never) { Obstacle = new("MK-GATEWAY-NO-LEADER", $"no client has taken {key} yet") }
@@ -47,5 +50,6 @@ internal sealed record GatewayReport(string Score)
         ResourceObstacle.Attribute(resource, Obstacle),
         new() { Name = $"detail:{resource}", Value = Detail },
         new() { Name = $"promotion:{resource}", Value = Score },
+        new() { Name = $"restarted:{resource}", Value = LastRestart },
     ];
 }

@@ -104,6 +104,87 @@ public sealed class MemberWatchTests
         Assert.Equal(isAbandoned, _watch.IsAbandoned);
     }
 
+    [Theory]
+    [InlineData("ok", "1", "999999")]
+    [InlineData("low", "1", "999999")]
+    [InlineData("scarce", "999999", "1")]
+    [InlineData("full", "999999", "-INFINITY")]
+    public void Primary_WithAFullDisk_YieldsOnlyToAReplicaWithRoom(string disk, string ofPrimary, string ofReplica)
+    {
+        _keys["keepers/n1"] = """{"disk":"full"}""";
+        _keys["keepers/n2"] = $$"""{"disk":"{{disk}}"}""";
+        var primary = new MemberWatch("pg", "n1", _time);
+        primary.Report(new(_keys), isPromoted: true);
+        After(0);
+
+        Assert.Equal(ofReplica, After(5)!.Score);
+        var report = primary.Report(new(_keys), isPromoted: true)!;
+        Assert.Equal((ofPrimary, "MK-POSTGRES-DISK"), (report.Score, report.Problem?.Code));
+        Assert.True(report.Problem?.IsCritical);
+    }
+
+    [Fact]
+    public void Replica_WithLittleRoom_WarnsAndMayStillTakeOver()
+    {
+        _keys["keepers/n2"] = """{"disk":"low","pending":"shared_buffers"}""";
+        After(0);
+
+        var report = After(2)!;
+
+        Assert.Equal(("1", "MK-POSTGRES-DISK"), (report.Score, report.Problem?.Code));
+        Assert.EndsWith("restart pending for shared_buffers", report.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void StaleCopy_WithoutAPrimary_SaysHowStaleItIsAndOffersBothWays()
+    {
+        LosePrimary();
+        _keys["sync"] = """{"leader":"n1"}""";
+        _keys["status"] = """{"optime":209000000}""";
+        After(0);
+
+        var problem = After(20)!.Problem!;
+
+        Assert.Contains("stale by at least 190 MB", problem.Message, StringComparison.Ordinal);
+        Assert.Matches("power-on n1.*accept-loss pg n2", problem.Remedy);
+        Assert.Null(DatabaseCommands.AgainstLoss(new(_keys), "n2"));
+    }
+
+    [Fact]
+    public void SynchronousReplica_WithoutAPrimary_IsNotStale()
+    {
+        LosePrimary();
+
+        Assert.Equal("waiting for a primary", After(0)!.Detail);
+    }
+
+    [Fact]
+    public void Loss_IsNotAcceptedWhileACompleteCopyRuns()
+    {
+        _keys["sync"] = """{"leader":"n1"}""";
+        Assert.NotNull(DatabaseCommands.AgainstLoss(new(_keys), "n2"));
+
+        _keys.Remove("leader");
+        Assert.NotNull(DatabaseCommands.AgainstLoss(new(_keys), "n2"));
+    }
+
+    [Fact]
+    public void Pause_IsNamedBeforeTheStoppedServer()
+    {
+        LosePrimary();
+        Change("config", "}", ",\"pause\":true}");
+        Change("members/n2", "running", "stopped");
+        After(0);
+
+        Assert.EndsWith("resume", After(20)!.Problem?.Remedy, StringComparison.Ordinal);
+    }
+
+    private void LosePrimary()
+    {
+        _keys.Remove("leader");
+        _keys.Remove("members/n1");
+    }
+
     private void Change(string key, string old, string changed) =>
         _keys[key] = _keys[key].Replace(old, changed, StringComparison.Ordinal);
 

@@ -12,7 +12,7 @@ internal static partial class CommandGroups
         ("operate resources",
             "move rebalance restart enable disable ban unban cleanup refresh manage unmanage cancel job"),
         ("operate nodes", "standby unstandby maintenance node cluster fence"),
-        ("manage storage and guests", "pool volume vm drbd md gateway"),
+        ("manage storage and guests", "pool volume vm drbd md postgres gateway"),
         ("manage drivers and notifications", "driver agent notify"),
         ("check and investigate", "doctor drill history logs replay simulate graph log report"),
         ("set up and recover a cluster", "init join leave backup backups restore resume recover"),

@@ -6,6 +6,7 @@ using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Guests;
 using Microkernel.Cli.Commands.Members;
+using Microkernel.Cli.Commands.Postgres;
 using Microkernel.Cli.Commands.Rebalancing;
 using Microkernel.Cli.Commands.Security;
 using Microkernel.Cli.Commands.Volumes;
@@ -143,6 +144,12 @@ internal static class CommandTree
             new VmDeleteCommand(environment),
         });
         root.Add(DrbdCommand.Create(environment));
+        root.Add(new Command("postgres", "Databases under Patroni; see also 'mkctl create postgres'.")
+        {
+            new PostgresAcceptLossCommand(environment),
+            new PostgresResetCommand(environment),
+            new PostgresDeleteCommand(environment),
+        });
         root.Add(new Command("gateway", "Gateways: the cluster's store for Patroni.")
         {
             new GatewayResumeCommand(environment),

@@ -28,7 +28,7 @@ internal static class ResourceSection
         var table = new TextTable("NAME", "STATE", "ON", "SINCE", "AGENT");
         if (isWide || status.Resources.Count <= ListedMax)
         {
-            foreach (var group in status.Resources.GroupBy(r => r.Group))
+            foreach (var group in status.Resources.Where(r => isWide || !IsImplied(r, status)).GroupBy(r => r.Group))
             {
                 AddGroup(page, table, group, status);
             }
@@ -110,7 +110,8 @@ internal static class ResourceSection
     {
         table.Add(
             new Cell(resource.Name, Indent: indent), ResourceState.Of(resource, status), NodeListText.Of(resource),
-            AgeText.Since(resource.Since, status.Time), resource.Agent);
+            AgeText.Since(resource.Since, status.Time),
+            resource.IsDatabase() ? $"PostgreSQL {resource.Database.Address}".TrimEnd() : resource.Agent);
         table.AddNote(resource.State == RunState.Started || resource.Disabled
             ? string.Empty
             : Repetition.Unless(status, "Resource", resource.Name,
@@ -150,6 +151,11 @@ internal static class ResourceSection
             places.Count == 1 ? places[0] : string.Empty, AgeText.Since(since, status.Time),
             $"group of {group.Count()}");
     }
+
+    /// <summary>Whether it is a part of a database, and says no more than the database's own row.</summary>
+    private static bool IsImplied(ResourceStatus r, GetStatusResponse status) => !r.IsDatabase()
+        && r is { Database: not null, Managed: true, Failures.Count: 0, Group: "" }
+        && r.Verdict?.Availability == Availability.Available && status.Quorate;
 
     /// <summary>Whether a resource is as it should be, so that its count is enough.</summary>
     private static bool IsQuiet(ResourceStatus r, GetStatusResponse status) => r is { Managed: true, Failures.Count: 0 }

@@ -73,6 +73,7 @@ internal static class ResourceStatuses
             },
             Cloned = (resource.Resource.Clone_ ?? group?.Group.Clone_) is not null,
             Promotable = (resource.Resource.Clone_ ?? group?.Group.Clone_)?.Promotable is not null,
+            Database = Databases.Of(resource, other => monitoring.Snapshot.Find(Object.SpecOneofCase.Resource, other)),
             Created = resource.Metadata.Created,
             State = RunState.Stopped,
             Obstacles = { obstacles },

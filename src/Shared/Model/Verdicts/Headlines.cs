@@ -76,6 +76,8 @@ public static class Headlines
         ["MK-POOL-COPIES"] = "Pool % has a stopped volume with only one copy",
         ["MK-POOL-DISK"] = "A host does not have pool % on the declared disk",
         ["MK-POOL-SECTORS"] = "The disks of pool % have different sector sizes",
+        ["MK-POSTGRES-DISK"] = "Database % is short of disk space",
+        ["MK-POSTGRES-STALE"] = "Database % has only a stale copy",
         ["MK-QUORUM-LOST"] = "The quorum is lost",
         ["MK-RESOURCE-DEGRADED"] = "% is degraded",
         ["MK-RESOURCE-DOWN"] = "% is down",

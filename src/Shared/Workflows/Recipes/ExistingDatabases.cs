@@ -12,6 +12,11 @@ internal static class ExistingDatabases
         PatroniSettings settings, bool isPortChosen, IReadOnlyList<V1.Object> all, IClusterReader cluster,
         CancellationToken cancellation)
     {
+        if (settings.Origin is not null)
+        {
+            return;
+        }
+
         var question = new HostQuestion
         {
             Kind = HostQuestion.Types.Kind.PostgresData,
@@ -31,7 +36,7 @@ internal static class ExistingDatabases
             return;
         }
 
-        var declared = all.Where(one => one.Resource?.Agent == PostgresObjects.GatewayAgent)
+        var declared = all.Where(one => one.Resource?.Agent == Databases.GatewayAgent)
             .Select(one => PatroniSettings.DataDirectoryOf(one.Name())).ToList();
         found.RemoveAll(data => declared.Contains(data.Path) || (isPortChosen && data.Port != settings.Port));
         if (found.Count > 0)
@@ -39,12 +44,13 @@ internal static class ExistingDatabases
             throw Mistakes.Refused(
                 "port",
                 $"{found[0].Node} already has a PostgreSQL database, and {settings.Name} would start without its data",
-                "To create an empty database beside it, give a --port that no existing database is configured for.",
+                $"To take it over, add --adopt {found[0].Node}. "
+                + "To create an empty database beside it, give a --port that no existing database is configured for.",
                 [.. found.Select(data => $"{data.Node}: {data.Path}, port {data.Port}")]);
         }
     }
 
-    private static async Task<HostFact> AskAsync(
+    public static async Task<HostFact> AskAsync(
         string node, HostQuestion question, IClusterReader cluster, CancellationToken cancellation)
     {
         try

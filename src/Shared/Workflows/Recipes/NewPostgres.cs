@@ -10,7 +10,7 @@ internal static class NewPostgres
     private const int NameLengthMax = 32;
     private const int PortMin = 1024, PortDefault = 5432;
 
-    public static async Task<List<V1.Object>> ExpandAsync(
+    public static async Task<(List<V1.Object> Objects, List<string> Notes)> ExpandAsync(
         PostgresRecipe recipe, IReadOnlyList<V1.Object> all, Func<string> newPassword, IClusterReader cluster,
         CancellationToken cancellation)
     {
@@ -22,7 +22,7 @@ internal static class NewPostgres
 
         NewNames.Require(all, V1.Object.SpecOneofCase.Resource, name);
         var address = NewAddress.ReadAddress(recipe.Address);
-        var gateways = all.Where(o => o.Resource?.Agent == PostgresObjects.GatewayAgent).ToList();
+        var gateways = all.Where(o => o.Resource?.Agent == Databases.GatewayAgent).ToList();
         var offset = Enumerable.Range(0, gateways.Count + 1).First(number => gateways.TrueForAll(other =>
             other.Resource.Parameters.GetValueOrDefault("port", $"{PostgresPorts.GatewayFirst}")
                 != $"{PostgresPorts.GatewayFirst + number}"));
@@ -31,12 +31,22 @@ internal static class NewPostgres
             PostgresPorts.GatewayFirst + offset, PostgresPorts.ApiFirst + offset);
         RequireFree(settings, gateways);
 
+        var origin = await new PostgresHosts(name, settings.Hosts.ConvertAll(host => host.Node), cluster, cancellation)
+            .FindOriginAsync(recipe.Adopt);
+        if (recipe.HasPort && origin?.Port is { } kept && kept != recipe.Port)
+        {
+            throw Mistakes.Invalid("port", $"{recipe.Port}", $"{kept}, since an adopted database keeps its port");
+        }
+
+        settings = settings with { Id = $"{Guid.NewGuid()}", Origin = origin, Port = origin?.Port ?? settings.Port };
+        RequireFree(settings, gateways);
+
         var objects = PostgresObjects.Of(settings, address, newPassword);
-        // The data of a deleted database is still on the hosts, and has the passwords of its Secret.
+        // Clients of a deleted database may rely on the passwords and the certificate in its Secrets.
         objects.RemoveAll(made => made.Secret is not null && all.Any(o => o.Title() == made.Title()));
         NewNames.Require(all, objects);
         await ExistingDatabases.RequireNoneAsync(settings, recipe.HasPort, all, cluster, cancellation);
-        return objects;
+        return (objects, origin?.Notes ?? []);
     }
 
     private static void RequireFree(PatroniSettings settings, List<V1.Object> gateways)
@@ -57,7 +67,7 @@ internal static class NewPostgres
                     "name", $"{other.Name()} already serves the keys of {settings.Name}", "Take another name.");
             }
 
-            if (other.Metadata.Labels.GetValueOrDefault(PostgresObjects.PortLabel) == $"{port}")
+            if (other.Metadata.Labels.GetValueOrDefault(Databases.PortLabel) == $"{port}")
             {
                 throw Mistakes.Refused("port", $"{other.Name()} already uses port {port}", "Give another --port.");
             }
@@ -85,7 +95,6 @@ internal static class NewPostgres
             : throw Mistakes.Invalid("hosts", string.Join(' ', addresses), "another address for each node");
     }
 
-    private static List<string> ClientsOf(PostgresRecipe recipe) => recipe.Clients.Count == 0
-        ? ["samenet"]
-        : [.. recipe.Clients.Select(text => RecipeAddresses.OfNetwork("clients", text).ToString())];
+    private static List<string> ClientsOf(PostgresRecipe recipe) =>
+        [.. recipe.Clients.Select(text => RecipeAddresses.OfNetwork("clients", text).ToString())];
 }

@@ -5,6 +5,15 @@ internal sealed record PatroniSettings(
     string Name, List<(string Node, string Address)> Hosts, List<string> Clients, int Port, int GatewayPort,
     int ApiPort)
 {
+    /// <summary>Tells this database's keys from those that an earlier one of the same name has left.</summary>
+    public string Id { get; init; } = "";
+
+    /// <summary>The data that it begins with; null for an empty database.</summary>
+    public PostgresOrigin? Origin { get; init; }
+
+    /// <summary>Whether the cluster provides the certificate.</summary>
+    public bool HasTls => Origin is not { HasCertificate: true };
+
     public string Prefix => $"/service/{Name}/";
 
     public static string DataDirectoryOf(string name) => $"/var/lib/postgresql/patroni/{name}";
@@ -15,6 +24,7 @@ internal sealed record PatroniSettings(
           hosts: { {{string.Join(", ", Hosts.Select(host => $"\"{host.Node}\": \"{host.Address}\""))}} }
           port: {{Port}}
           api_port: {{ApiPort}}
+          {{string.Join("\n  ", OwnSettings)}}
         scope: "{{Name}}"
         etcd3: { host: "127.0.0.1:{{GatewayPort}}" }
         # The host's watchdog belongs to the cluster.
@@ -38,16 +48,49 @@ internal sealed record PatroniSettings(
           data_dir: {{DataDirectoryOf(Name)}}
           use_unix_socket: true
           use_unix_socket_repl: true
-          pg_hba:
-            - local all all peer
-            - local replication replication scram-sha-256
-        {{string.Join('\n', AccessRules.Select(rule => $"    - host {rule} scram-sha-256"))}}
+          {{string.Join("\n  ", [.. Section("pg_hba", AccessRules), .. Section("pg_ident", Origin?.UserMaps ?? [])])}}
 
         """;
 
-    /// <summary>pg_rewind connects as the superuser.</summary>
-    private IEnumerable<string> AccessRules => Hosts
-        .Select(host => $"{host.Address}/{(host.Address.Contains(':', StringComparison.Ordinal) ? 128 : 32)}")
-        .SelectMany(peer => new[] { $"replication replication {peer}", $"all postgres {peer}" })
-        .Concat(Clients.Select(network => $"all all {network}"));
+    private IEnumerable<string> OwnSettings => new[]
+    {
+        $"id: \"{Id}\"",
+        HasTls ? "tls: true" : null,
+        Origin is null ? null : "existing_data: true",
+        Origin?.Version is { } version ? $"version: {Quoted(version)}" : null,
+        Origin?.Adopted is var (node, cluster) ? $"adopt: {{ node: \"{node}\", cluster: {Quoted(cluster)} }}" : null,
+    }.OfType<string>();
+
+    /// <summary>Existing data keeps the passwords of its roles, so Patroni gets roles of its own there.</summary>
+    private IEnumerable<string> AccessRules
+    {
+        get
+        {
+            var (replication, rewind) =
+                Origin is null ? ("replication", "postgres") : (PostgresOrigin.Replication, PostgresOrigin.Rewind);
+            var peers = Hosts
+                .Select(host => $"{host.Address}/{(host.Address.Contains(':', StringComparison.Ordinal) ? 128 : 32)}")
+                .SelectMany(peer => new[] { $"replication {replication} {peer}", $"all {rewind} {peer}" });
+            var clients = Clients.Count == 0 && Origin is null ? ["samenet"] : Clients;
+            string[] rules =
+            [
+                Origin is null ? "local all all peer" : "local all postgres peer",
+                $"local replication {replication} scram-sha-256",
+                .. peers.Select(rule => $"hostssl {rule} scram-sha-256"),
+                .. Origin?.AccessRules ?? [],
+                .. clients.Select(network => $"hostssl all all {network} scram-sha-256"),
+            ];
+            return rules.Distinct();
+        }
+    }
+
+    private static IEnumerable<string> Section(string name, IEnumerable<string> lines) =>
+        lines.Select(line => $"  - {(line.All(IsPlain) ? line : Quoted(line))}").ToList() is [_, ..] items
+            ? items.Prepend($"{name}:")
+            : [];
+
+    private static bool IsPlain(char sign) =>
+        char.IsAsciiLetterOrDigit(sign) || sign is ' ' or '.' or '/' or '-' or '_';
+
+    private static string Quoted(string text) => $"'{text.Replace("'", "''", StringComparison.Ordinal)}'";
 }

@@ -6,13 +6,11 @@ using Microkernel.Workflows.Volumes;
 namespace Microkernel.Workflows.Recipes;
 
 /// <summary>The objects that declare a database. Its gateway has its name, so that a move names the database.</summary>
-internal static class PostgresObjects
+public static class PostgresObjects
 {
-    public const string GatewayAgent = "etcd:gateway", PortLabel = "postgres-port";
-
     private static readonly string[] Passwords = ["store", "api", "superuser", "replication"];
 
-    public static List<V1.Object> Of(PatroniSettings settings, ResourceSpec address, Func<string> newPassword)
+    internal static List<V1.Object> Of(PatroniSettings settings, ResourceSpec address, Func<string> newPassword)
     {
         var name = settings.Name;
         var files = Files(settings);
@@ -29,22 +27,38 @@ internal static class PostgresObjects
             .. settings.Hosts.Select(host => StorageObjects.OnlyOn(patroni.Name(), host.Node)),
             .. Constraints(name, patroni.Name(), ip.Name()),
         ];
-        objects.ForEach(made => made.Metadata.Labels["postgres"] = name);
+        objects.ForEach(made => made.Metadata.Labels[Databases.Label] = name);
+        if (settings.HasTls)
+        {
+            var pem = PostgresCertificate.Create(name, address.Parameters["ip"], DateTimeOffset.UtcNow);
+            var tls = new SecretSpec { Values = { ["pem"] = pem } };
+            objects.Insert(0, new() { Metadata = new() { Name = TlsOf(name) }, Secret = tls });
+        }
+
         return [new() { Metadata = new() { Name = SecretOf(name) }, Secret = secret }, .. objects];
     }
+
+    /// <summary>Returns the objects of an existing database, with the Secrets that its Files use.</summary>
+    public static List<V1.Object> Find(string name, IReadOnlyList<V1.Object> all) =>
+    [
+        .. all.Where(one => one.Metadata.Labels.GetValueOrDefault(Databases.Label) == name
+            || (one.Secret is not null && (one.Name() == SecretOf(name) || one.Name() == TlsOf(name)))),
+    ];
+
+    private static string TlsOf(string name) => $"{name}-tls";
 
     private static string SecretOf(string name) => $"{name}-passwords";
 
     private static V1.Object Gateway(PatroniSettings settings)
     {
-        var gateway = StorageObjects.Resource(settings.Name, GatewayAgent, new()
+        var gateway = StorageObjects.Resource(settings.Name, Databases.GatewayAgent, new()
         {
             ["user"] = "patroni",
             ["prefix"] = settings.Prefix,
             ["leader-key"] = $"{settings.Prefix}leader",
             ["port"] = $"{settings.GatewayPort}",
         });
-        gateway.Metadata.Labels[PortLabel] = $"{settings.Port}";
+        gateway.Metadata.Labels[Databases.PortLabel] = $"{settings.Port}";
         var spec = gateway.Resource;
         spec.SecretParameters["password"] = new() { Secret = SecretOf(settings.Name), Key = "store" };
         // With notifications, a demotion knows the successor.
@@ -61,7 +75,7 @@ internal static class PostgresObjects
     private static List<V1.Object> Files(PatroniSettings settings)
     {
         var folder = $"/etc/microkernel/patroni/{settings.Name}";
-        return
+        List<V1.Object> files =
         [
             File("patroni", new() { Path = $"{folder}/patroni.yml", Text = settings.ToYaml() }),
             .. Passwords.Select(key => File($"{key}-password", new()
@@ -70,6 +84,13 @@ internal static class PostgresObjects
                 Secret = new() { Secret = SecretOf(settings.Name), Key = key },
             })),
         ];
+        if (settings.HasTls)
+        {
+            var pem = new SecretReference { Secret = TlsOf(settings.Name), Key = "pem" };
+            files.Add(File("tls", new() { Path = $"{folder}/tls.pem", Secret = pem }));
+        }
+
+        return files;
 
         V1.Object File(string suffix, FileSpec spec) =>
             new() { Metadata = new() { Name = $"{settings.Name}-{suffix}" }, File = spec };

@@ -1,3 +1,5 @@
+using Microkernel.Model;
+
 namespace Microkernel.Workflows.Recipes;
 
 /// <summary>The ports of databases. Each further database takes the next port for its gateway and Patroni.</summary>
@@ -7,7 +9,7 @@ public static class PostgresPorts
 
     /// <summary>Returns the ports of PostgreSQL and Patroni if the object is a database's gateway.</summary>
     public static IEnumerable<int> Of(V1.Object declared) =>
-        int.TryParse(declared.Metadata.Labels.GetValueOrDefault(PostgresObjects.PortLabel), out var database)
+        int.TryParse(declared.Metadata.Labels.GetValueOrDefault(Databases.PortLabel), out var database)
         && int.TryParse(declared.Resource?.Parameters.GetValueOrDefault("port"), out var gateway)
             ? [database, ApiFirst + gateway - GatewayFirst]
             : [];

@@ -24,7 +24,9 @@ public static class RecipeBook
                 return new() { Deleted = { StorageChanges.DeleteGuest(request.DeletedGuest, storage) } };
             }
 
-            var objects = await ObjectsOfAsync(request, all, cluster, cancellation);
+            var (objects, notes) = request.Postgres is { } postgres
+                ? await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation)
+                : ([.. await ObjectsOfAsync(request, all, cluster, cancellation)], []);
             RequireValid(all, objects);
             RequireNoHostAddress(all, objects);
             foreach (var made in objects.ExceptBy(all.Select(o => o.Title()), o => o.Title()))
@@ -32,7 +34,7 @@ public static class RecipeBook
                 made.Metadata.Revision = Defaults.CreateOnlyRevision;
             }
 
-            return new() { Objects = { objects } };
+            return new() { Objects = { objects }, Notes = { notes } };
         }
         catch (MistakeException e)
         {
@@ -51,8 +53,6 @@ public static class RecipeBook
             { RestoredGuest: { } guest } =>
                 await RestoredGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { Appliance: { } appliance } => NewAppliance.Expand(appliance, all, NewPassword()),
-            { Postgres: { } postgres } =>
-                await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation),
             { Address: { } address } => NewAddress.Expand(address, all),
             { Service: { } service } => NewService.Expand(service, all),
             { DefinedGuest: { } guest } => NewDefinedGuest.Expand(guest, all),

@@ -93,6 +93,7 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
                 Kind.ConfigurationTest when ConfigurationTests.Knows(name) =>
                     ConfigurationTests.Run(question, accounts.Find(question.User)),
                 Kind.PostgresData => PostgresData.Look(question.Arguments),
+                Kind.PostgresHost => PostgresHost.Look(name, question.Arguments),
                 Kind.Memory => Footprint.AvailableMemory(),
                 _ => throw new RpcException(new Status(
                     StatusCode.InvalidArgument,

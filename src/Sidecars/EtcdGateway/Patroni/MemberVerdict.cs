@@ -6,6 +6,15 @@ namespace Microkernel.EtcdGateway.Patroni;
 /// <param name="IsExcused">Whether that is no fault of this member.</param>
 internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool IsExcused = false)
 {
+    public const string DiskCode = "MK-POSTGRES-DISK", StaleCode = "MK-POSTGRES-STALE";
+
+    private const string Paused = "Patroni is paused";
+
+    /// <summary>The problem that the flaw becomes if it lasts.</summary>
+    public string Code { get; init; } = MemberWatch.Code;
+
+    public bool IsPause => Flaw?.StartsWith(Paused, StringComparison.Ordinal) == true;
+
     public static MemberVerdict Of(PatroniKeys keys, string member, long? lagBytes)
     {
         if (!keys.Has(member))
@@ -14,9 +23,31 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
         }
 
         var state = keys.StateOf(member);
+        if (keys.IsPaused && (state != "running" || keys.Leader is null))
+        {
+            return new($"paused, PostgreSQL: {state}", $"{Paused}, so it starts and promotes no PostgreSQL");
+        }
+
+        if (keys.DiskOf(member) == "full")
+        {
+            var leads = keys.Leader == member;
+            var flaw = $"the disk of its data is full or read-only{(leads ? ", so writes fail" : "")}";
+            return new(leads ? "primary, disk full" : "disk full", flaw) { Code = DiskCode };
+        }
+
+        if (keys.Leader is null && OfStaleCopy(keys, member) is { } stale)
+        {
+            return stale;
+        }
+
         if (state != "running")
         {
             return new($"PostgreSQL: {state}", $"Patroni reports its PostgreSQL as \"{state}\"");
+        }
+
+        if (keys.IsSilent(member))
+        {
+            return new("PostgreSQL does not answer", "its PostgreSQL does not answer new connections");
         }
 
         if (keys.Leader is null)
@@ -24,7 +55,35 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
             return new("waiting for a primary", "Patroni has yet to elect a primary");
         }
 
-        return keys.Leader == member ? new("primary") : OfReplica(keys, member, lagBytes);
+        return keys.Leader == member ? new("primary")
+            : keys.IsToRestart(member) ? new("replica, restarting", "its replica is being restarted")
+            : OfReplica(keys, member, lagBytes);
+    }
+
+    /// <summary>Returns null if Patroni can still elect a primary by itself.</summary>
+    private static MemberVerdict? OfStaleCopy(PatroniKeys keys, string member)
+    {
+        if (keys.IsUndecided)
+        {
+            var flaw = "its copy may be stale, and Patroni has to start on all hosts so that they can compare theirs";
+            return new("comparing the copies", flaw) { Code = StaleCode };
+        }
+
+        var missed = keys.MissedBytesOf(member);
+        var complete = keys.CompleteCopies;
+        if (!(complete.Length > 0 ? !complete.Any(keys.MayServe) : missed > keys.LagBytesMax))
+        {
+            return null;
+        }
+
+        // The primary reports its position once in each loop, so it may have written more.
+        var amount = missed switch
+        {
+            null or < 1 << 10 => "an unknown amount",
+            < 10 << 20 => $"at least {missed >> 10} kB",
+            _ => $"at least {missed >> 20} MB",
+        };
+        return new($"stale copy, behind by {amount}", $"its copy is stale by {amount} of WAL") { Code = StaleCode };
     }
 
     private static MemberVerdict OfReplica(PatroniKeys keys, string member, long? lagBytes)
@@ -41,7 +100,7 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
         var detail = $"{(isStandby ? "synchronous" : "asynchronous")} replica, {lag}";
         if (keys.IsPaused)
         {
-            return new(detail, "Patroni is paused");
+            return new(detail, Paused);
         }
 
         if (!keys.MayFailOver(member))

@@ -1,5 +1,3 @@
-using Microkernel.Driver;
-
 namespace Microkernel.EtcdGateway.Patroni;
 
 /// <summary>Turns successive readings of Patroni's keys into reports on this node's member. No I/O.</summary>
@@ -54,15 +52,20 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         _ledLast = keys.Has(node) ? keys.Leader == node : _ledLast;
         var leads = keys.Leader == node;
         IsAbandoned = _ledLast && !leads && keys.Leader is not null && age >= PrimaryDelay;
-        var fault = age >= (leads ? PrimaryDelay : ProblemDelay) ? ProblemOf(verdict, keys) : null;
+        var problems = new MemberProblems(resource, node);
+        var fault = age >= (leads ? PrimaryDelay : ProblemDelay) ? problems.Of(verdict, keys) : null;
         var report = new GatewayReport(GatewayReport.Never)
         {
-            Detail = verdict.Detail,
-            Problem = fault ?? ProblemOfSettings(keys.MistakeOf(node)),
+            Detail = keys.PendingSettingsOf(node) is { } settings
+                ? $"{verdict.Detail}; restart pending for {settings}"
+                : verdict.Detail,
+            Problem = fault ?? problems.WarningOf(keys),
+            LastRestart = keys.LastRestartOf(node),
         };
         if (leads)
         {
-            return report with { Score = LeaderScore };
+            // The scores are swapped, so that the cluster switches over within its bans and maintenance.
+            return report with { Score = keys.Relievers.Any() ? ReplicaScore : LeaderScore };
         }
 
         // The candidate of a switchover loses its stream on the way, and the plan must keep its promotion.
@@ -76,7 +79,8 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
             return report with { Obstacle = new(Code, verdict.Flaw ?? "Patroni has chosen another primary") };
         }
 
-        return age >= ReadyDelay ? report with { Score = ReplicaScore } : null;
+        var score = keys.Relievers.Contains(node) ? LeaderScore : ReplicaScore;
+        return age >= ReadyDelay ? report with { Score = score } : null;
     }
 
     private MemberVerdict Judge(PatroniKeys keys, TimeSpan silence)
@@ -99,25 +103,4 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         var wait = $"Patroni may promote no replica for {keys.FailsafeSeconds} s after it was without its store";
         return isHeldBack && verdict.Flaw is null ? new(verdict.Detail, wait, IsExcused: true) : verdict;
     }
-
-    private ResourceProblem? ProblemOf(MemberVerdict verdict, PatroniKeys keys)
-    {
-        if (verdict.Flaw is null || verdict.IsExcused)
-        {
-            return null;
-        }
-
-        var leads = keys.Leader == node;
-        var message = leads ? $"The primary of {resource} has a fault" : $"{resource} cannot fail over to this node";
-        return new(Code, $"{message}: {verdict.Flaw}.", $"Read Patroni's log on {node}: journalctl -u '*patroni*'")
-        {
-            IsCritical = leads,
-        };
-    }
-
-    private ResourceProblem? ProblemOfSettings(string mistake) => mistake.Length == 0
-        ? null
-        : new(
-            Code, $"Patroni keeps its earlier settings, because File/{resource}-patroni has a mistake: {mistake}.",
-            $"Correct it: mkctl edit file {resource}-patroni");
 }

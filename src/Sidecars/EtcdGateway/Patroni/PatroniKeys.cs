@@ -8,14 +8,34 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
 {
     public const string Members = "members/";
 
+    /// <summary>The folders that packaging/patroni adds to Patroni's own.</summary>
+    public const string Keepers = "keepers/", Restarts = "restarts/", Copies = "copies/";
+
+    /// <summary>It holds the leader key until the hosts have compared their copies.</summary>
+    public const string Undecided = "(undecided)";
+
     private const long LagBytesMaxDefault = 1 << 20;
     private const long LoopSecondsDefault = 10, RetrySecondsDefault = 10, TtlSecondsDefault = 30;
     private const int TextLengthMax = 120;
 
     /// <summary>Whether Patroni uses this folder, and not some other client.</summary>
-    public bool Exist => values.ContainsKey("initialize");
+    public bool Exist => values.ContainsKey("initialize") || IsUndecided;
 
-    public string? Leader => values.GetValueOrDefault("leader");
+    public bool IsUndecided => values.GetValueOrDefault("leader") == Undecided;
+
+    public string? Leader => IsUndecided ? null : values.GetValueOrDefault("leader");
+
+    /// <summary>The members that have every acknowledged write, beginning with the last primary.</summary>
+    public string[] CompleteCopies => IsSynchronous
+        ? $"{Read("sync", "leader")},{Read("sync", "sync_standby")}".Split(',', StringSplitOptions.RemoveEmptyEntries)
+            .Select(Printable).ToArray()
+        : [];
+
+    /// <summary>The members that should take over, because the primary's disk is full and theirs has room.</summary>
+    public IEnumerable<string> Relievers => DiskOf(Leader) == "full"
+        ? values.Keys.Where(key => key.StartsWith(Keepers, StringComparison.Ordinal))
+            .Select(key => key[Keepers.Length..]).Where(member => DiskOf(member) is "ok" or "low")
+        : [];
 
     public bool IsPaused => IsOn(Read("config", "pause"));
 
@@ -42,11 +62,36 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
 
     public bool Has(string member) => values.ContainsKey(Members + member);
 
+    /// <summary>Whether it is there with its data, and nothing is known to keep its PostgreSQL from starting.</summary>
+    public bool MayServe(string member) => Has(member) && Read(Members + member, "role") != "uninitialized"
+        && StateOf(member) != "start failed" && DiskOf(member) != "full";
+
     /// <summary>The state of its PostgreSQL, such as "running" or "creating replica".</summary>
     public string StateOf(string member) => Printable(Read(Members + member, "state"));
 
     /// <summary>Why its host could not use the settings of the File; empty if it could.</summary>
     public string MistakeOf(string member) => Printable(Read(Members + member, "tags", "microkernel_mistake"));
+
+    /// <summary>From best to worst "ok", "low", "scarce" or "full"; empty without a keeper.</summary>
+    public string DiskOf(string? member) => Read(Keepers + member, "disk");
+
+    /// <summary>Whether its PostgreSQL has stopped answering new connections.</summary>
+    public bool IsSilent(string member) => IsOn(Read(Keepers + member, "silent"));
+
+    /// <summary>The id of the last restart that its keeper has carried out, or "none"; empty without one.</summary>
+    public string LastRestartOf(string member) => Printable(Read(Keepers + member, "restarted"));
+
+    public bool IsToRestart(string member) =>
+        values.TryGetValue(Restarts + member, out var id) && id != LastRestartOf(member);
+
+    /// <summary>The settings that wait for its restart; null for none. Patroni misses ALTER SYSTEM.</summary>
+    public string? PendingSettingsOf(string member) => Read(Keepers + member, "pending") is [_, ..] names
+        ? Printable(names)
+        : IsOn(Read(Members + member, "pending_restart")) ? "a changed setting" : null;
+
+    /// <summary>How far it is behind what the last primary reported; null where either gives no position.</summary>
+    public long? MissedBytesOf(string member) =>
+        Number(Read("status", "optime")) - PositionOf(member) is { } lag ? Math.Max(0, lag) : null;
 
     public bool IsTagged(string member, string tag) => IsOn(Read(Members + member, "tags", tag));
 

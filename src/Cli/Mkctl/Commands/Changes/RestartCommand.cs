@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Postgres;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Cli.Plans;
@@ -35,6 +36,7 @@ internal sealed class RestartCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl restart web", "Also restarts the resources that depend on web."),
+        ("mkctl restart pg", "Restarts the members of a database in turn, with one switchover."),
         ("mkctl restart web --timeout 2m", "Waits for at most 2 minutes, after which the restart continues."),
     ];
 
@@ -43,6 +45,15 @@ internal sealed class RestartCommand : ClusterCommand
     {
         var before = await DeclaredObjects.ResourcesAsync(session, session.Value(_names), cancellation);
         var names = before.Select(o => o.Name()).ToList();
+        if (before is [{ Resource.Agent: Databases.GatewayAgent }] && !session.IsForced)
+        {
+            var now = await session.ReadStatusAsync("Asking for the status", cancellation);
+            if (RollingRestart.IsPossible(now, names[0]))
+            {
+                return await new RollingRestart(session, names[0], cancellation).RunAsync(now, session.Value(_dryRun));
+            }
+        }
+
         var request = new RestartRequest { Resources = { names }, Force = session.IsForced };
         if (session.Value(_dryRun))
         {

@@ -35,6 +35,12 @@ internal sealed class CreatePostgresCommand : CreateCommand
         HelpName = "PORT",
     };
 
+    private readonly Option<string?> _adopt = new("--adopt")
+    {
+        Description = "Take over the database that runs on this node, with one restart. Try --dry-run first.",
+        HelpName = "NODE[:VERSION/NAME]",
+    };
+
     /// <summary>Creates the command.</summary>
     public CreatePostgresCommand(CommandEnvironment environment)
         : base("postgres", "Declare a replicated PostgreSQL, which Patroni runs.", environment)
@@ -44,6 +50,7 @@ internal sealed class CreatePostgresCommand : CreateCommand
         Add(_nodes);
         Add(_clients);
         Add(_port);
+        Add(_adopt);
         AddDryRun();
     }
 
@@ -51,10 +58,11 @@ internal sealed class CreatePostgresCommand : CreateCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl create postgres pg 10.1.4.164/24", "A primary on one host, and a replica on each other."),
+        ("mkctl create postgres pg 10.1.4.164/24 --adopt vapp1 --dry-run", "Says how vapp1's database would be kept."),
     ];
 
     /// <inheritdoc/>
-    protected override Task<IReadOnlyList<V1.Object>> ChangeAsync(
+    protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
         var recipe = new PostgresRecipe
@@ -63,13 +71,20 @@ internal sealed class CreatePostgresCommand : CreateCommand
             Address = session.Value(_address),
             Hosts = { (session.Value(_nodes) ?? []).Select(HostOf) },
             Clients = { session.Value(_clients) ?? [] },
+            Adopt = session.Value(_adopt) ?? "",
         };
         if (session.Value(_port) is { } port)
         {
             recipe.Port = port;
         }
 
-        return RecipeCalls.ExpandAsync(session, new() { Postgres = recipe }, OptionOf, cancellation);
+        var answer = await RecipeCalls.AnswerAsync(session, new() { Postgres = recipe }, OptionOf, cancellation);
+        foreach (var note in answer.Notes)
+        {
+            session.Remark($"note: {note}");
+        }
+
+        return answer.Objects;
     }
 
     private static RecipeHost HostOf(string text) => text.Split('=', 2) is [var node, var address]
@@ -80,7 +95,7 @@ internal sealed class CreatePostgresCommand : CreateCommand
     {
         "name" => _name.Name,
         "address" => _address.Name,
-        "clients" or "port" => $"--{field}",
+        "clients" or "port" or "adopt" => $"--{field}",
         _ => _nodes.Name,
     };
 }

@@ -1,0 +1,214 @@
+"""Writes /run/patroni/NAME.yml from the Files of `mkctl create postgres` and from what only this host knows.
+
+usage: python3 configure.py NAME start|reload
+"""
+import contextlib
+import json
+import os
+import shutil
+import signal
+import socket
+import ssl
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+import yaml
+
+import access_rules
+import adoption
+import first_start
+from postgres import VERSIONS, Failure, installed_versions, version_of
+from store import Store, StoreError
+
+LAST_USABLE = Path("/var/lib/microkernel/patroni")
+RUN = Path("/run/patroni")
+STORE_TRIES = 10
+
+
+class Unusable(Exception):
+    """Its text never quotes the settings, which may hold a password."""
+
+
+def own_host(hosts):
+    links = json.loads(subprocess.check_output(["ip", "-json", "address"]))
+    own = {address.get("local") for link in links for address in link["addr_info"]}
+    found = [(node, address) for node, address in hosts.items() if address in own]
+    if len(found) != 1:
+        raise Unusable(f"microkernel.hosts: this host has {len(found)} of the addresses {hosts}, expected one")
+    return found[0]
+
+
+def programs(data, wanted):
+    """Those of the data's version; for new data, the wanted or the latest."""
+    installed = installed_versions()
+    version = version_of(data) or wanted or (installed[-1] if installed else "*")
+    if version not in installed:
+        raise Unusable(f"there is no {VERSIONS}/{version}/bin/postgres: install PostgreSQL, or set postgresql.bin_dir")
+    return str(VERSIONS / version / "bin")
+
+
+def require_free(port, address=""):
+    try:
+        socket.create_server((address, port), family=socket.AF_INET6 if ":" in address else socket.AF_INET).close()
+    except OSError as error:
+        sys.exit(f"Port {port}: {error.strerror}. If pg_lsclusters lists a server there, stop and disable it")
+
+
+def complete(settings, cluster, folder):
+    def account(user, key):
+        return {"username": user, "password": (folder / f"{key}-password").read_text()}
+
+    settings["name"], address = own_host(cluster["hosts"])
+    host = f"[{address}]" if ":" in address else address
+    settings["etcd3"].update(account("patroni", "store"))
+    api = f"{host}:{cluster['api_port']}"
+    settings["restapi"] = {
+        "listen": api, "connect_address": api, "authentication": account("patroni", "api"),
+        **settings.get("restapi", {})}
+    postgres = settings["postgresql"]
+    postgres.setdefault("listen", f"*:{cluster['port']}")
+    postgres.setdefault("pgpass", f"/run/postgresql/{folder.name}.pgpass")
+    postgres["connect_address"] = f"{host}:{cluster['port']}"
+    version = str(cluster.get("version", ""))
+    postgres["bin_dir"] = postgres.get("bin_dir") or programs(Path(postgres["data_dir"]), version)
+    accounts = {"superuser": account("postgres", "superuser"), "replication": account("replication", "replication")}
+    if cluster.get("existing_data"):
+        accounts = {"superuser": {"username": "postgres"}, "rewind": account("patroni_rewind", "superuser"),
+                    "replication": account("patroni_replication", "replication")}
+    for key, credentials in accounts.items():
+        postgres.setdefault("authentication", {}).setdefault(key, {}).update(credentials)
+    if cluster.get("tls"):
+        pem = str(RUN / f"{folder.name}.pem")
+        postgres["parameters"] = {"ssl": "on", "ssl_cert_file": pem, "ssl_key_file": pem,
+                                  **postgres.get("parameters", {})}
+        for credentials in postgres["authentication"].values():
+            credentials.setdefault("sslmode", "require")
+
+
+def read(text, folder):
+    """Returns the complete settings. Patroni ignores the section microkernel."""
+    try:
+        settings = yaml.safe_load(text)
+        cluster = settings["microkernel"]
+        cluster["port"] = int(cluster["port"])
+        complete(settings, cluster, folder)
+        if not all(isinstance(rule, str) for rule in settings["postgresql"].get("pg_hba") or []):
+            raise Unusable("a rule of pg_hba is not a text")
+        return settings
+    except yaml.MarkedYAMLError as error:
+        raise Unusable(f"line {error.problem_mark.line + 1} is not valid YAML") from None
+    except KeyError as error:
+        raise Unusable(f"the key {error} is missing") from None
+    except (yaml.YAMLError, AttributeError, TypeError, ValueError):
+        raise Unusable("a section or a value has the wrong form") from None
+
+
+def check_rules(postgres, last):
+    rules = postgres.get("pg_hba")
+    if not rules or (last.exists() and yaml.safe_load(last.read_text())["postgresql"].get("pg_hba") == rules):
+        return
+    try:
+        bad = access_rules.first_bad(rules, postgres["bin_dir"])
+    except (Failure, OSError, subprocess.TimeoutExpired) as failure:
+        print(failure, file=sys.stderr)
+        if last.exists():
+            raise Unusable("its new rules of pg_hba could not be checked") from None
+        return
+    if bad:
+        raise Unusable(f"PostgreSQL cannot read rule {bad} of pg_hba")
+
+
+def read_usable(folder):
+    """A mistake reaches all hosts at once, so it must not keep Patroni from starting."""
+    text, last = (folder / "patroni.yml").read_text(), LAST_USABLE / f"{folder.name}.yml"
+    try:
+        settings = read(text, folder)
+        check_rules(settings["postgresql"], last)
+    except Unusable as mistake:
+        if not last.exists():
+            raise
+        settings = read(last.read_text(), folder)
+        report(settings, mistake, last)
+    else:
+        remember(text, last)
+    return settings
+
+
+def install_certificate(settings, folder):
+    source, last = folder / "tls.pem", LAST_USABLE / f"{folder.name}.pem"
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(source, password="")
+    except OSError:
+        mistake = Unusable(f"the Secret {folder.name}-tls is not a certificate with its key")
+        if not last.exists():
+            raise mistake from None
+        report(settings, mistake, last)
+        source = last
+    else:
+        remember(source.read_text(), last)
+    write(source.read_text(), RUN / last.name)
+
+
+def report(settings, mistake, last):
+    """The gateway shows the tag in the status."""
+    print(f"{mistake}. Patroni keeps the settings of {last}", file=sys.stderr)
+    settings["tags"] = {**(settings.get("tags") or {}), "microkernel_mistake": str(mistake)}
+
+
+def remember(text, last):
+    # A full disk is no reason to refuse good settings.
+    with contextlib.suppress(OSError):
+        write(text, last)
+
+
+def write(text, path):
+    path.parent.mkdir(exist_ok=True)
+    new = path.with_suffix(".new")
+    new.unlink(missing_ok=True)
+    new.touch(0o640, exist_ok=False)
+    with new.open("w") as file:
+        file.write(text)
+        file.flush()
+        os.fsync(file.fileno())
+    shutil.chown(new, "root", "postgres")
+    new.replace(path)
+
+
+def prepare_keys(settings):
+    """Patroni also starts without its store, as when the gateway is held after a restore."""
+    store = Store(settings)
+    for _ in range(STORE_TRIES):
+        try:
+            if first_start.prepare(settings, store):
+                return
+        except StoreError as error:
+            print(error, file=sys.stderr)
+            time.sleep(1)
+    if adoption.is_due(settings):
+        raise Failure("the database was not adopted, because the gateway does not serve its keys")
+
+
+def main(name, occasion):
+    # An adoption that runs out of time is undone.
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
+    folder = Path("/etc/microkernel/patroni", name)
+    try:
+        settings = read_usable(folder)
+        if settings["microkernel"].get("tls"):
+            install_certificate(settings, folder)
+        if occasion == "start":
+            own = settings["microkernel"]
+            if adoption.is_due(settings):
+                require_free(own["api_port"], own["hosts"][settings["name"]])
+            prepare_keys(settings)
+            require_free(own["port"])
+    except Unusable as mistake:
+        sys.exit(f"{folder}/patroni.yml: {mistake}")
+    except (Failure, OSError, subprocess.TimeoutExpired) as failure:
+        sys.exit(str(failure))
+    write(yaml.safe_dump(settings), RUN / f"{name}.yml")
+
+
+main(*sys.argv[1:])

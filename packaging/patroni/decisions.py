@@ -1,0 +1,78 @@
+"""What the keeper and the start of a member decide. No I/O."""
+from dataclasses import dataclass
+
+MB = 1 << 20
+
+
+@dataclass(frozen=True)
+class Disk:
+    used: int
+    free: int
+    is_writable: bool = True
+
+    @property
+    def level(self):
+        """PostgreSQL stops if it cannot create a WAL segment, so the disk counts as full a little earlier."""
+        if not self.is_writable or self.free < 48 * MB:
+            return "full"
+        if self.free < 192 * MB:
+            return "scarce"
+        return "low" if self.free < 0.15 * (self.used + self.free) else "ok"
+
+
+def must_drop_slot(slot, disk):
+    """Whether a member's slot has to give up its WAL. Patroni then creates it again, at the present position."""
+    if slot["lost"]:
+        return not slot["active"]
+    if slot["kept"] < 64 * MB or slot["synchronous"]:
+        return False
+    if slot["active"]:
+        return disk.level in ("scarce", "full")
+    return disk.level != "ok" or slot["kept"] > (disk.used + disk.free) / 4
+
+
+def complete_copies(keys):
+    """The members that Patroni counts on for every acknowledged write."""
+    sync = keys.read("sync")
+    return {name.lower() for name in [sync.get("leader"), *(sync.get("sync_standby") or "").split(",")] if name}
+
+
+def may_be_replaced(node, keys):
+    """Whether a healthy primary has every acknowledged write, so that this node's copy is not needed."""
+    leader = keys.text("leader")
+    primary, keeper = keys.read(f"members/{leader}"), keys.read(f"keepers/{leader}")
+    return (leader != node and not keys.read("config").get("pause") and not keys.text("failover")
+            and primary.get("state") == "running" and primary.get("role") in ("primary", "master")
+            and keeper.get("disk") != "full" and not keeper.get("silent")
+            and node.lower() not in complete_copies(keys) and keys.read("sync").get("leader") in (leader, None))
+
+
+def has_missed_wal(copy, primary):
+    """Whether the copy is behind the primary, which no longer has the WAL that comes next."""
+    size = primary["segment_size"]
+    segments = {int(name[8:16], 16) * ((1 << 32) // size) + int(name[16:], 16) for name in primary["segments"]}
+    return (copy["system"] == primary["system"] and copy["timeline"] <= primary["timeline"]
+            and copy["next"] < primary["position"] and copy["next"] // size not in segments)
+
+
+def newest(copies):
+    """Returns the node whose copy has everything; None if there is no copy, or if they are of different databases."""
+    present = {node: copy for node, copy in copies.items() if copy}
+    if len({copy["system"] for copy in present.values()}) != 1:
+        return None
+    # A primary that has crashed has written more than its last checkpoint shows.
+    return max(sorted(present), key=lambda node: [present[node][fact] for fact in ("timeline", "led", "position")])
+
+
+class Streak:
+    """Counts looks and not seconds, so that a pause of the whole host proves nothing."""
+
+    def __init__(self):
+        self.last = None
+        self.length = 0
+
+    def add(self, observation):
+        """Returns how often in a row this was observed; None ends the streak."""
+        self.length = 0 if observation is None else self.length + 1 if observation == self.last else 1
+        self.last = observation
+        return self.length

@@ -1,0 +1,76 @@
+"""Has Patroni copy a replica again that can no longer catch up."""
+import shutil
+import subprocess
+from urllib.parse import urlsplit
+
+import processes
+from decisions import Streak, has_missed_wal, may_be_replaced
+from postgres import Server, describe_copy
+
+STUCK_LOOKS = 4
+PRIMARY = """select system_identifier::text as system, timeline_id as timeline,
+        (pg_current_wal_lsn() - '0/0')::bigint as position, bytes_per_wal_segment as segment_size,
+        array(select name from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$') as segments
+    from pg_control_system(), pg_control_checkpoint(), pg_control_init()"""
+
+
+class Recopy:
+    def __init__(self):
+        self.stuck = Streak()
+
+    def look(self, member, keys, facts):
+        """`facts` are those of the running server, or None."""
+        own = keys.read(f"members/{member.node}")
+        is_streaming = bool(facts and (facts["streams"] or not facts["is_replica"]))
+        is_idle = own.get("state") in ("running", "starting", "start failed", "stopped")
+        self.tend_spare(member, keys, is_streaming, is_idle)
+        if is_streaming or not is_idle or not may_be_replaced(member.node, keys):
+            self.stuck.add(None)
+            return
+
+        copy = describe_copy(member.programs, member.data)
+        if copy and facts:
+            copy["next"] = facts["position"]
+        progress = copy and (copy["next"], copy["position"], not facts and processes.recovery_of(member.data))
+        if self.stuck.add([progress]) < STUCK_LOOKS or not any(member.data.glob("*")):
+            return
+        primary, = self.primary_of(member, keys).rows(PRIMARY)
+        # Without pg_control, it is a copy that was interrupted.
+        if copy is None or has_missed_wal(copy, primary):
+            self.stuck.add(None)
+            self.replace(member, is_usable=bool(facts))
+
+    @staticmethod
+    def primary_of(member, keys):
+        url = urlsplit(keys.read(f"members/{keys.text('leader')}")["conn_url"])
+        account = member.accounts.get("rewind", member.accounts["superuser"])
+        return Server(member.programs, url.port, url.hostname, **account)
+
+    def replace(self, member, is_usable):
+        """Hard links keep the stale copy, in case the primary is lost before the new one is complete."""
+        spare, partial = self.spare_of(member), member.data.with_name(f"{member.data.name}.linking")
+        if is_usable and not member.links():
+            for folder in spare, partial:
+                shutil.rmtree(folder, ignore_errors=True)
+            if subprocess.run(["cp", "-alx", member.data, partial], check=False).returncode == 0:
+                (partial / "postmaster.pid").unlink(missing_ok=True)
+                partial.rename(spare)
+            shutil.rmtree(partial, ignore_errors=True)
+        if may_be_replaced(member.node, member.store.read()):
+            print("This replica cannot catch up, so it is copied again from the primary.")
+            print(member.patronictl("reinit", member.settings["scope"], member.node))
+
+    def tend_spare(self, member, keys, is_streaming, is_idle):
+        spare = self.spare_of(member)
+        if not spare.exists():
+            return
+        if is_streaming or (member.disk().level != "ok" and may_be_replaced(member.node, keys)):
+            shutil.rmtree(spare)
+        elif is_idle and not keys.text("leader") and not (member.data / "global/pg_control").exists():
+            print("The primary was lost before the new copy was complete, so the stale one is put back.")
+            shutil.rmtree(member.data, ignore_errors=True)
+            spare.rename(member.data)
+
+    @staticmethod
+    def spare_of(member):
+        return member.data.with_name(f"{member.data.name}.stale")

@@ -1,0 +1,85 @@
+"""What the keeper and the first start of a database decide."""
+import json
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+sys.path.append(str(Path(__file__).parent / "patroni"))
+
+from decisions import MB, Disk, Streak, has_missed_wal, may_be_replaced, must_drop_slot, newest
+from postgres import rules_in
+from store import Keys, encode
+
+ROOMY, LOW, SCARCE = Disk(1000 * MB, 9000 * MB), Disk(9000 * MB, 1000 * MB), Disk(9900 * MB, 100 * MB)
+
+
+def keys(**changed):
+    values = {"leader": "n1", "sync": {"leader": "n1"}, "members/n1": {"state": "running", "role": "primary"},
+              **changed}
+    return Keys({name: {"value": encode(value if isinstance(value, str) else json.dumps(value))}
+                 for name, value in values.items()})
+
+
+def copy(timeline=2, led=False, position=100, system="7"):
+    return {"system": system, "timeline": timeline, "led": led, "position": position}
+
+
+class DiskTests(unittest.TestCase):
+    def test_level_falls_with_the_free_space(self):
+        disks = [ROOMY, LOW, SCARCE, Disk(9990 * MB, 10 * MB), Disk(0, 9000 * MB, is_writable=False)]
+        self.assertEqual(["ok", "low", "scarce", "full", "full"], [disk.level for disk in disks])
+
+    def test_slot_is_dropped_only_if_its_wal_endangers_the_disk(self):
+        for expected, disk, megabytes, state in [
+                (False, ROOMY, 2000, {}), (True, ROOMY, 3000, {}), (True, LOW, 100, {}), (False, SCARCE, 20, {}),
+                (False, LOW, 3000, {"active": True}), (True, SCARCE, 100, {"active": True}),
+                (False, SCARCE, 100, {"active": True, "synchronous": True}), (True, ROOMY, 0, {"lost": True})]:
+            slot = {"kept": megabytes * MB, "active": False, "synchronous": False, "lost": False, **state}
+            self.assertEqual(expected, must_drop_slot(slot, disk), (disk, slot))
+
+
+class RecopyTests(unittest.TestCase):
+    def test_copy_beside_a_healthy_primary_may_be_replaced(self):
+        self.assertTrue(may_be_replaced("n2", keys()))
+
+    def test_copy_that_may_be_needed_is_never_replaced(self):
+        for changed in [
+                {"leader": ""}, {"leader": "n2"}, {"sync": {"leader": "n1", "sync_standby": "n3,N2"}},
+                {"sync": {"leader": "n2"}}, {"sync": {"leader": "n3"}}, {"config": {"pause": True}},
+                {"failover": {"member": "n2"}}, {"members/n1": {"state": "starting", "role": "primary"}},
+                {"members/n1": {"state": "running", "role": "replica"}}, {"keepers/n1": {"disk": "full"}},
+                {"keepers/n1": {"silent": True}}]:
+            self.assertFalse(may_be_replaced("n2", keys(**changed)), changed)
+
+    def test_wal_is_missed_only_by_a_copy_that_is_behind_the_oldest_segment(self):
+        primary = {"system": "7", "timeline": 2, "position": 0x1_0500_0000, "segment_size": 16 * MB,
+                   "segments": ["000000020000000100000004", "000000020000000100000005"]}
+        for expected, own, position in [
+                (True, copy(), 0x1_03FF_FFFF), (False, copy(), 0x1_0400_0000), (False, copy(), 0x1_0900_0000),
+                (False, copy(timeline=3), 0), (False, copy(system="8"), 0)]:
+            self.assertEqual(expected, has_missed_wal({**own, "next": position}, primary), (own, position))
+
+
+class FirstStartTests(unittest.TestCase):
+    def test_newest_copy_leads(self):
+        for older, newer in [({}, copy()), (copy(), copy(position=101)), (copy(led=True), copy(timeline=3, position=9)),
+                             (copy(position=200), copy(led=True))]:
+            self.assertEqual(("n2", "n1"), (newest({"n1": older, "n2": newer}), newest({"n1": newer, "n2": older})))
+
+    def test_no_copy_leads_among_those_of_different_databases(self):
+        self.assertIsNone(newest({"n1": copy(), "n2": copy(system="8")}))
+
+    def test_access_rules_lose_only_their_comments(self):
+        with tempfile.TemporaryDirectory() as folder:
+            path = Path(folder, "pg_hba.conf")
+            path.write_text('# all\n\nlocal\tall  all peer# own\n'
+                            'host "a  #b",c all \\\n ::1/128 ldap ldapprefix="cn= x"\n')
+            self.assertEqual(["local all all peer", 'host "a  #b",c all ::1/128 ldap ldapprefix="cn= x"'],
+                             rules_in(path))
+
+
+class StreakTests(unittest.TestCase):
+    def test_any_change_begins_the_count_again(self):
+        streak = Streak()
+        self.assertEqual([1, 2, 1, 0, 1], [streak.add(seen) for seen in ["a", "a", "b", None, "b"]])

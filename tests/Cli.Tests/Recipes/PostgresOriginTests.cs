@@ -1,0 +1,111 @@
+using Microkernel.V1;
+using Microkernel.Workflows;
+using Microkernel.Workflows.Recipes;
+
+namespace Microkernel.Cli.Tests.Recipes;
+
+public sealed class PostgresOriginTests : IClusterReader
+{
+    private const string OwnRule = "host shop \"o'neil\" ::1/128 md5";
+
+    private readonly Site _site = new();
+    private Func<string, string, Dictionary<string, string>> _traitsOf = (_, _) => [];
+
+    [Fact]
+    public async Task NewDatabase_AcceptsOnlyTlsFromTheNetwork()
+    {
+        var answer = await ExpandAsync();
+
+        Assert.DoesNotContain("- host ", SettingsOf(answer), StringComparison.Ordinal);
+        Assert.Contains("- hostssl all all samenet", SettingsOf(answer), StringComparison.Ordinal);
+        Assert.Contains(answer.Objects, one => one.File?.Secret?.Secret == "pg-tls");
+    }
+
+    [Fact]
+    public async Task MissingPackage_IsNamedWithItsHost()
+    {
+        _traitsOf = (node, _) => node == "vapp2" ? new() { ["missing"] = "the package patroni" } : [];
+
+        Assert.Equal("vapp2 lacks the package patroni", Assert.Single((await ExpandAsync()).Mistakes).Message);
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("vapp1")]
+    public async Task ExistingData_KeepsItsRulesAndGetsNoWiderOnes(string adopt)
+    {
+        _traitsOf = (_, arguments) => adopt.Length == 0 || arguments == "adopt=" ? Data() : [];
+
+        var answer = await ExpandAsync(adopt);
+
+        Assert.Contains("- 'host shop \"o''neil\" ::1/128 md5'", SettingsOf(answer), StringComparison.Ordinal);
+        Assert.Contains("existing_data: true", SettingsOf(answer), StringComparison.Ordinal);
+        Assert.DoesNotContain("samenet", SettingsOf(answer), StringComparison.Ordinal);
+        Assert.NotEmpty(answer.Notes);
+    }
+
+    [Fact]
+    public async Task Adoption_WhoseLocaleAnotherHostLacks_IsRefused()
+    {
+        _traitsOf = (_, arguments) => arguments switch
+        {
+            "adopt=17/main" => Data(),
+            "port=5433 need=locale de_DE" => new() { ["missing"] = "locale de_DE" },
+            _ => [],
+        };
+
+        var answer = await ExpandAsync("vapp1:17/main");
+
+        Assert.Equal("vapp2 lacks locale de_DE", Assert.Single(answer.Mistakes).Message);
+    }
+
+    [Theory]
+    [InlineData("vapp9", "adopt")]
+    [InlineData("vapp1", "name")]
+    public async Task Adoption_FromNoHostOrOverEarlierData_IsRefused(string adopt, string field)
+    {
+        _traitsOf = (_, _) => Data();
+
+        Assert.Equal(field, Assert.Single((await ExpandAsync(adopt)).Mistakes).Field);
+    }
+
+    Task<IReadOnlyList<V1.Object>> IClusterReader.ListAsync(CancellationToken cancellation) =>
+        _site.ListAsync(cancellation);
+
+    Task<GetStatusResponse> IClusterReader.GetStatusAsync(CancellationToken cancellation) =>
+        _site.GetStatusAsync(cancellation);
+
+    Task<InstructResourceResponse> IClusterReader.InstructAsync(
+        InstructResourceRequest request, CancellationToken cancellation) => _site.InstructAsync(request, cancellation);
+
+    Task<ExamineNodeResponse> IClusterReader.ExamineAsync(ExamineNodeRequest request, CancellationToken cancellation)
+    {
+        var traits = _traitsOf(request.Node, string.Join(' ', request.Questions[0].Arguments));
+        return Task.FromResult(new ExamineNodeResponse { Facts = { new HostFact { Traits = { traits } } } });
+    }
+
+    private static Dictionary<string, string> Data() => new()
+    {
+        ["version"] = "17",
+        ["cluster"] = "17/main",
+        ["port"] = "5433",
+        ["pg_hba"] = OwnRule,
+        ["needs"] = "locale de_DE",
+        ["notes"] = "It is restarted once.",
+    };
+
+    private static string SettingsOf(ExpandResponse answer) =>
+        answer.Objects.Single(one => one.File?.Text.Length > 0).File.Text;
+
+    private Task<ExpandResponse> ExpandAsync(string adopt = "")
+    {
+        var recipe = new PostgresRecipe
+        {
+            Name = "pg",
+            Address = "10.1.4.164/24",
+            Hosts = { new RecipeHost { Node = "vapp1" }, new RecipeHost { Node = "vapp2" } },
+            Adopt = adopt,
+        };
+        return RecipeBook.ExpandAsync(new() { Postgres = recipe }, this, TestContext.Current.CancellationToken);
+    }
+}
