@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from "node:util";
 import { ExpandRequestSchema } from "../generated/microkernel/v1/recipe_pb.js";
 import { checkAccess, go, picture } from "./browser.js";
 import { visit } from "./visit.js";
-import { node, office, status } from "./worlds.js";
+import { node, office, resource as running, status } from "./worlds.js";
 
 const mistakes = JSON.parse(readFileSync(new URL("../../../tests/Cli.Tests/Recipes/mistakes.json", import.meta.url)));
 const resource = (name, agent, parameters) => ({ metadata: { name }, spec: { case: "resource", value: { agent, parameters } } });
@@ -93,3 +93,21 @@ test("a pool shows its free space", () =>
     await go(page, "#/storage");
     await page.getByText("100 MiB of 508 MiB free").waitFor();
   }));
+
+test("a database is one row with its address, and its form asks for the recipe", () => {
+  const world = office();
+  const database = { name: "pg", address: "10.1.4.164:5432" };
+  const parts = [running("pg", ["vapp1", "vapp2"], { agent: "etcd:gateway", database }), running("pg-ip", ["vapp1"], { database })];
+  world.status = status([node("vapp1"), node("vapp2")], parts);
+  world.expand = ({ recipe }) => ({ mistakes: [{ field: "hosts", message: `${recipe.case} for ${recipe.value.clients.join(" and ")}` }] });
+  return visit(world, async (page) => {
+    await go(page, "#/resources");
+    await page.getByText("PostgreSQL 10.1.4.164:5432").waitFor();
+    assert.equal(await page.getByRole("link", { name: "pg-ip" }).count(), 0);
+    await picture(page, "database");
+    await go(page, "#/add/postgres");
+    await fill(page, { Name: "db", Address: "10.1.4.165/24", Clients: "10.1.4.0/24, 10.2.0.0/16" });
+    await page.getByText("postgres for 10.1.4.0/24 and 10.2.0.0/16").waitFor();
+    await picture(page, "database-form");
+  });
+});

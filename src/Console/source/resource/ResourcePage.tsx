@@ -14,6 +14,7 @@ import { Notes, PageHeading, Panel, Reading } from "../components/Page";
 import { ofInstance, ofResource } from "../components/displayState";
 import { resourceOffers } from "./actions";
 import { constraintsOf } from "./constraints";
+import { natureOf } from "./database";
 import { Dependencies } from "./Dependencies";
 import { Failures } from "./Failures";
 import { titleOfWhole, wholeOf } from "./whole";
@@ -32,7 +33,7 @@ export function ResourcePage({ name }: { name: string }) {
   return (
     <>
       <PageHeading title={name} offers={resourceOffers([whole])}>
-        {kind === "group" ? `Group of ${members.length}` : <code>{first.agent}</code>}
+        {kind === "group" ? `Group of ${members.length}` : <code>{natureOf(first)}</code>}
         {group && (
           <>
             {" "}

@@ -9,6 +9,7 @@ import { Notes, PageHeading, Panel } from "../components/Page";
 import { Table, type Column } from "../components/Table";
 import { count } from "../components/words";
 import { resourceOffers } from "./actions";
+import { natureOf } from "./database";
 import { fitting, opened } from "./filter";
 import { FilterBar } from "./FilterBar";
 import { alone, placesOf, promotedOn, displayStateOf, titleOfWhole, wholes, wholesOf, type Whole } from "./whole";
@@ -25,7 +26,7 @@ const columns: Column<Row>[] = [
   {
     title: "Agent",
     minor: true,
-    cell: ({ kind, members }) => <span class="faint">{kind === "group" ? `group of ${members.length}` : members[0]?.agent}</span>,
+    cell: ({ kind, members }) => <span class="faint">{kind === "group" ? `group of ${members.length}` : natureOf(members[0]!)}</span>,
   },
   { title: "Notes", minor: true, cell: (row) => <Notes object={declared.value?.get(titleOfWhole(row))} /> },
 ];

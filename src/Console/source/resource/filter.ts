@@ -4,6 +4,7 @@ import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js
 import { declared, descriptionOf, labelsOf } from "../api/objects";
 import { resources } from "../api/status";
 import { needsAttention } from "../components/displayState";
+import { isImplied, natureOf } from "./database";
 
 export type Choice = "all" | "attention" | "active" | "stopped";
 
@@ -18,7 +19,7 @@ export const opened = signal<ReadonlyMap<string, boolean>>(new Map());
 /** Returns the resources that fit. Each word must be in the name, group, agent, a node, the description or a label, as `tier=web`. */
 export function fitting(): readonly ResourceStatus[] {
   const wanted = words.value.toLowerCase().split(/\s+/).filter(Boolean);
-  if (wanted.length === 0 && choice.value === "all" && !place.value) return resources.value;
+  if (wanted.length === 0 && choice.value === "all" && !place.value) return resources.value.filter((one) => !isImplied(one));
   return resources.value.filter(
     (one) => (!place.value || one.nodes.includes(place.value)) && fitsChoice(one) && wanted.every((word) => textOf(one).includes(word)),
   );
@@ -41,5 +42,5 @@ function textOf(one: ResourceStatus): string {
   const notes = [`Resource/${one.name}`, `Group/${one.group}`]
     .map((title) => declared.value?.get(title))
     .flatMap((object) => [descriptionOf(object), ...labelsOf(object)]);
-  return [one.name, one.group, one.agent, ...one.nodes, ...notes].join(" ").toLowerCase();
+  return [one.name, one.group, one.agent, natureOf(one), ...one.nodes, ...notes].join(" ").toLowerCase();
 }

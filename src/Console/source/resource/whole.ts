@@ -5,6 +5,7 @@ import { specOf } from "../api/objects";
 import { resources } from "../api/status";
 import { to } from "../app/route";
 import { ofResource, together } from "../components/displayState";
+import { isImplied } from "./database";
 
 export interface Whole {
   kind: "resource" | "group";
@@ -22,7 +23,7 @@ export const wholesOf = (all: readonly ResourceStatus[]): Whole[] =>
     members,
   }));
 
-export const wholes = computed(() => wholesOf(resources.value));
+export const wholes = computed(() => wholesOf(resources.value.filter((one) => !isImplied(one))));
 
 /** Finds one by its name; it has no members where there is none. */
 export function wholeOf(name: string): Whole {

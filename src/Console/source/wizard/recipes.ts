@@ -1,6 +1,7 @@
 // The things that people build first.
 import { appliance } from "./appliance";
 import { guest } from "./guest";
+import { postgres } from "./postgres";
 import { addressField, nameField, type Recipe } from "./recipe";
 import { vm } from "./vm";
 import { pool, share, volume } from "./volumes";
@@ -48,4 +49,4 @@ const address: Recipe = {
   result: ({ name }) => ["resource", name!],
 };
 
-export const recipes: Readonly<Record<string, Recipe>> = { service, address, pool, volume, vm, guest, share, appliance };
+export const recipes: Readonly<Record<string, Recipe>> = { service, address, postgres, pool, volume, vm, guest, share, appliance };
