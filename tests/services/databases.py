@@ -1,5 +1,5 @@
 """The databases of samples/databases: how each is set up, and how a host shows its role without asking the cluster."""
-from lab import ROOT, each, until
+from lab import ROOT, Failure, each, until
 
 SAMPLES = ROOT / "samples/databases"
 PASSWORD = "lab-password"
@@ -108,6 +108,7 @@ class Patroni(Postgres):
     processes = "patroni|postgres"
     unit = "microkernel-patroni@patroni"
     config = "/run/patroni/patroni.yml"
+    home = "/var/lib/postgresql/patroni"
 
     @property
     def patronictl(self):
@@ -124,6 +125,57 @@ class Patroni(Postgres):
 
     def switch_over_itself(self, target):
         target.run(f"{self.patronictl} switchover --candidate {target} --force")
+
+
+class PatroniSmallDisks(Patroni):
+    """Its data is in memory, so it does not survive a power cut."""
+    name = "patroni"
+
+    def declare(self):
+        each(self.cluster.hosts, lambda host: host.run(
+            f"mkdir -p {self.home}; mount -t tmpfs -o size=900m,uid=$(id -u postgres),mode=755 data {self.home}"))
+        return super().declare()
+
+
+class PatroniAdopted(Patroni):
+    """Debian's own database on n1, with rows, a role, settings and access rules of its own."""
+    name = "patroni"
+    adopt = f"mkctl create postgres patroni {Patroni.address}/24 --adopt n1"
+    rows = 100000
+
+    def declare(self):
+        source = self.cluster.hosts[0]
+        # An overlay cannot rename a folder of its lower layer.
+        source.run("cd /var/lib/postgresql/17; cp -a main own; rm -r main; mv own main")
+        source.run("""cd /etc/postgresql/17/main
+            printf '%s\\n' "work_mem = 7MB" "max_connections = 123" "log_line_prefix = 'it''s %m '" >conf.d/own.conf
+            echo 'host shop shop 10.1.4.0/24 scram-sha-256  # the office' >>pg_hba.conf
+            systemctl start postgresql@17-main""")
+        super().create_table(source)
+        source.run(f"{self.psql} shop", f"""alter system set statement_timeout = '77s';
+            alter role postgres password '{PASSWORD}'; create extension pg_trgm;
+            create table old as select generate_series(1, {self.rows}) as n""")
+        self.fail_to_adopt(source)
+        return self.cluster.run(f"{self.adopt} --timeout 3m 2>&1")
+
+    def fail_to_adopt(self, source):
+        """A setting with a relative path passes every check, but the database cannot start in its new place."""
+        source.run(f"""cp /etc/ssl/certs/ssl-cert-snakeoil.pem /var/lib/postgresql/17/ca.pem
+            {self.psql} -c "alter system set ssl_ca_file = '../ca.pem'" -c 'select pg_reload_conf()'""")
+        started = f"{self.psql} -c 'select pg_postmaster_start_time()'"
+        before = source.run(started)
+        print(self.cluster.run(f"{self.adopt} --dry-run 2>&1 | grep ^note"), flush=True)
+        if source.run(started) != before:
+            raise Failure("the dry run has restarted the database")
+        self.cluster.run(f"{self.adopt} --timeout 3m")
+        until("the second start", lambda: source.run("journalctl -u '*patroni*' | grep 'has failed before'"), pause=3)
+        source.run("""[ $(journalctl -u '*patroni*' | grep -c 'runs as before') = 1 ]
+            systemctl is-active postgresql@17-main""")
+        source.run(f"{self.psql} shop", "select from old; alter system reset ssl_ca_file; select pg_reload_conf()")
+        self.cluster.run("mkctl postgres delete patroni --timeout 3m")
+
+    def create_table(self, primary):
+        pass
 
 
 class PatroniSample(Patroni):
@@ -194,3 +246,5 @@ class Redis(Database):
 
 ALL = {kind.__name__.lower(): kind for kind in [Paf, Patroni, Galera, Redis, Mariadb]}
 ALL["patroni-sample"] = PatroniSample
+ALL["patroni-small-disks"] = PatroniSmallDisks
+ALL["patroni-adopted"] = PatroniAdopted

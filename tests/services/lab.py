@@ -12,7 +12,7 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
 FOLDER = ROOT / "artifacts" / os.environ.get("SERVICES_LAB", "services")
 SHARED = FOLDER / "shared-disk"
-PACKAGES = """postgresql resource-agents-paf patroni python3-etcd mariadb-server redis-server
+PACKAGES = """postgresql resource-agents-paf patroni python3-etcd pgbackrest mariadb-server redis-server
     pacemaker pacemaker-cli-utils libpam-systemd libxml2-utils rsync curl procps""".split()
 UNITS = "pacemaker corosync postgresql patroni mariadb redis-server"
 PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"

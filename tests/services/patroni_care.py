@@ -1,0 +1,286 @@
+"""The steps for what happens to a database under Patroni after its first day."""
+import json
+import re
+import subprocess
+import time
+
+from databases import PASSWORD, PRIMARY
+from lab import FOLDER, ROOT, each, until
+from patroni_trial import PatroniTrial
+from trial import expect
+
+PAGE = ROOT / "docs/operator-guide/postgresql-backups.md"
+
+
+def block(number):
+    """A block of the manual, for the names of this lab."""
+    text = re.findall(r"```sh\n(.*?)```", PAGE.read_text(), re.DOTALL)[number]
+    return re.sub(r"\bpg\b", "patroni", text).replace("/srv/backup", "/srv/shared/backup")
+
+
+class CareTrial(PatroniTrial):
+    steps = [*PatroniTrial.steps, "check_tls", "hang_alone", "mistype_rule", "raise_setting", "lower_setting",
+             "restart_paused", "long_absence", "stale_copy", "accept_loss", "recreate", "recreate_with_stale_copy",
+             "reinstall", "point_in_time", "major_upgrade"]
+    planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "recreate"]
+
+    def check_tls(self, primary, _):
+        plain = self.ask(primary, "select usename from pg_stat_ssl join pg_stat_activity using (pid) "
+                                  "where client_addr is not null and not ssl")
+        expect(not plain, f"these connect without TLS: {plain}")
+        connect = f"PGPASSWORD={PASSWORD} psql -h {self.database.address} -U shop -c '' shop"
+        primary.run(f"""openssl x509 -in /etc/microkernel/patroni/patroni/tls.pem >/root/pg.crt
+            PGSSLMODE=verify-full PGSSLROOTCERT=/root/pg.crt {connect}""")
+        expect(not primary.succeeds(f"PGSSLMODE=disable {connect}"), "a client got in without TLS")
+        shown = self.status_text()
+        print(shown, flush=True)
+        expect(f"PostgreSQL {self.database.address}:5432" in shown and "etcd:gateway" not in shown, shown)
+
+    def hang_alone(self, primary, replica):
+        self.cluster.run(f"mkctl standby {replica} --wait")
+        self.await_writes()
+        primary.run("kill -STOP $(pgrep -x postgres)")
+        time.sleep(1)
+        self.await_writes()
+        self.cluster.run(f"mkctl unstandby {replica}")
+
+    def mistype_rule(self, primary, replica):
+        good = self.declare_settings(lambda text: text.replace("samenet scram-sha-256", "samenet scrum"))
+        self.await_status("cannot read rule")
+        self.cluster.run("mkctl cluster stop --wait && mkctl cluster start")
+        self.await_writes()
+        self.declare_settings(lambda _: good)
+        until("the end of the problem", lambda: not self.has_member_problem(), pause=3)
+
+    def raise_setting(self, *_):
+        self.restart_for("max_connections", 150)
+
+    def lower_setting(self, *_):
+        self.restart_for("max_connections", 90)
+
+    def restart_for(self, setting, value):
+        self.cluster.run(f"{self.database.patronictl} edit-config --force -p {setting}={value}")
+        self.await_status("restart pending")
+        first = self.last_number()
+        self.cluster.run("mkctl restart patroni")
+        values = each(self.hosts, lambda host: self.ask(host, f"show {setting}"))
+        expect(values == [str(value)] * len(values), f"{setting} is {values}")
+        self.await_writes()
+        expect(self.interruptions(first) == 1, f"{self.interruptions(first)} interruptions")
+        until("the end of the note", lambda: "restart pending" not in self.status_text(), pause=3)
+
+    def restart_paused(self, primary, _):
+        self.cluster.run(f"{self.database.patronictl} pause --wait; mkctl restart patroni-patroni || :")
+        self.await_status("patroni.yml resume")
+        state = primary.run(f"/usr/lib/postgresql/17/bin/pg_controldata {self.database.home}/patroni | grep state:")
+        expect(state.endswith("shut down"), state)
+        self.cluster.run(f"{self.database.patronictl} resume")
+
+    def long_absence(self, primary, replica):
+        """Patroni alone keeps 128 MB once the slot has expired."""
+        config = json.loads(primary.run(f"curl --fail 10.20.1.{primary.number}:8008/config"))
+        expect(config.get("member_slots_ttl", 0) > 365 * 86400, f"slots expire: {config}")
+        self.cut(primary)
+        self.write_wal(replica, 400)
+        self.bring_back(primary)
+        self.settle()
+        expect(not self.copies_made(primary), "it was copied again, although its WAL was to be kept")
+
+    def stale_copy(self, primary, replica):
+        self.leave_stale_copy(primary, replica)
+        self.bring_back(primary)
+
+    def accept_loss(self, primary, replica):
+        expect(not replica.succeeds(f"mkctl postgres accept-loss patroni {replica}"), "a primary was replaced")
+        kept = set(self.acknowledged())
+        self.leave_stale_copy(primary, replica)
+        replica.run(f"mkctl postgres accept-loss patroni {replica}")
+        self.await_writes()
+        given_up = self.missing() - self.lost
+        expect(given_up and not given_up & kept, "other writes are lost than those that the replica had missed")
+        self.lost |= given_up
+        self.bring_back(primary)
+
+    def leave_stale_copy(self, primary, replica):
+        """The replica is in service again, but has not reached the primary before that loses its power."""
+        self.cluster.run(f"mkctl standby {replica} --wait")
+        self.write_wal(primary, 40)
+        primary.run(f"echo 'host all all 10.20.1.0/24 reject' | sed 'p; s/all/replication/' >/root/rules; "
+                    f"cd {self.database.home}/patroni; cat pg_hba.conf >>/root/rules; cat /root/rules >pg_hba.conf")
+        self.ask(primary, "select pg_reload_conf()")
+        self.cluster.run(f"mkctl unstandby {replica}")
+        self.await_status("not streaming")
+        self.boot_ends[primary].append("power cut")
+        primary.power("off")
+        shown = self.await_status("accept-loss")
+        print(shown, flush=True)
+        words = " ".join(shown.split())
+        expect(re.search(r"stale by at least \d\d MB", words) and f"power-on {primary}" in words, shown)
+
+    def recreate(self, *_):
+        self.delete()
+        print(self.declare_again(), flush=True)
+
+    def recreate_with_stale_copy(self, primary, replica):
+        """The stale copy starts long before the other, and must not lead."""
+        self.cluster.run(f"mkctl standby {replica} --wait")
+        self.write_wal(primary, 20)
+        self.delete()
+        self.cluster.run(f"mkctl unstandby {replica}; mkctl standby {primary}")
+        self.declare_again()
+        self.await_status("compare theirs")
+        expect(self.database.role(replica) != PRIMARY, "the stale copy leads")
+        self.cluster.run(f"mkctl unstandby {primary}")
+
+    def delete(self):
+        answer = self.cluster.run("mkctl postgres delete patroni 2>&1")
+        expect("keys remain" not in answer, answer)
+        left = self.cluster.run(
+            "for kind in resources files secrets locations orders; do mkctl get $kind -o json; done")
+        expect("patroni" not in left, f"objects are left: {left}")
+        expect(not any(host.succeeds("pgrep -x 'patroni|postgres'") for host in self.hosts), "it still runs")
+
+    def declare_again(self):
+        return self.cluster.run(f"mkctl create postgres patroni {self.database.address}/24 --timeout 3m 2>&1")
+
+    def reinstall(self, primary, replica):
+        self.cut(replica)
+        answer = primary.run(f"! mkctl node add {replica} 2>&1")
+        for text in answer, self.status_text():
+            expect(f"mkctl node replace {replica}" in " ".join(text.split()), text)
+        self.wipe(replica)
+        primary.run(f"systemd-run --unit replace-{self.last_number()} sh -c 'mkctl node replace {replica} >/root/join'")
+        replica.boot()
+        replica.run(until("the line", lambda: primary.run("grep 'mkctl join' /root/join && rm /root/join")))
+        until("its return", self.cluster.is_idle)
+        self.cluster.run(f"mkctl unstandby {replica}")
+
+    @staticmethod
+    def wipe(host):
+        """The packages stay, as if they were installed again."""
+        disk = FOLDER / "hosts" / host.name / "changes"
+        for folder in ["etc/microkernel", "var/lib/microkernel", "var/lib/microkernel-etcd-gateway",
+                       "var/lib/postgresql/patroni"]:
+            subprocess.run(["find", disk / folder, "-mindepth", "1", "-delete"], check=True)
+
+    def point_in_time(self, primary, _):
+        primary.run("install -d -o postgres /srv/shared/backup")
+        primary.run(block(0))
+        self.settle()
+        primary = self.database.serving()
+        primary.run(block(1))
+        self.ask(primary, "create table precious as select generate_series(1, 1000)")
+        kept, moment = set(self.acknowledged()), self.ask(primary, "select pg_sleep(1); select now()")
+        self.ask(primary, "select pg_sleep(1); drop table precious")
+        primary.run("runuser -u postgres -- pgbackrest --stanza=patroni check")
+        for host in self.hosts:
+            host.run(block(2))
+        primary.run(f"TIME='{moment}'\n{block(3)}")
+        self.await_writes()
+        expect(self.ask(primary, "select count(*) from precious") == "1000", "the table is not back")
+        expect(not (self.missing() - self.lost) & kept, "writes from before that time are lost")
+        self.lost |= self.missing()
+
+    def major_upgrade(self, primary, replica):
+        """Debian 13 has only one version, so unless the hosts have a later one, pg_upgrade stays at that."""
+        latest = primary.run("ls /usr/lib/postgresql | sort -n | tail -1")
+        primary.run(f"OLD=17 NEW={latest}\n{block(4)}")
+        replica.run(f"cd {self.database.home}; mv patroni patroni.before-upgrade")
+        replica.run(block(5))
+        self.settle()
+        versions = each(self.hosts, lambda host: self.ask(host, "show server_version"))
+        expect(all(version.startswith(latest) for version in versions), versions)
+
+    def bring_back(self, host):
+        """The drill puts a host in standby that was fenced three times in an hour."""
+        host.boot()
+        until("its return", self.cluster.is_idle)
+        self.cluster.run(f"mkctl unstandby {host}")
+
+    def ask(self, host, query):
+        return host.run(f"{self.database.psql} -q shop", query)
+
+    def write_wal(self, primary, megabytes):
+        """It leaves the data as it is."""
+        self.ask(primary, "select pg_logical_emit_message(true, 'lab', repeat('x', 10 << 20));" * (megabytes // 10)
+                 + "checkpoint; checkpoint")
+
+    @staticmethod
+    def copies_made(host):
+        return host.run("journalctl --boot -u '*patroni*'").count("replica has been created")
+
+    def status_text(self):
+        return self.cluster.run("mkctl status || :")
+
+    def await_status(self, words):
+        def shown():
+            text = self.status_text()
+            expect(words in " ".join(text.split()), text)
+            return text
+
+        return until(f"'{words}' in the status", shown, pause=3)
+
+    def declare_settings(self, change):
+        """Returns the text before."""
+        file = json.loads(self.cluster.run("mkctl get file patroni-patroni -o json"))
+        text = file["spec"]["text"]
+        self.cluster.run("mkctl apply -f -", json.dumps({**file, "spec": {**file["spec"], "text": change(text)}}))
+        return text
+
+
+class SmallDiskTrial(CareTrial):
+    steps = ["fill_primary", "fill_both", "outgrow_wal"]
+
+    def fill(self, host, free_megabytes):
+        host.run(f"""cd {self.database.home}; rm -f other
+            fallocate -l $(($(df -m --output=avail . | tail -1) - {free_megabytes}))M other""")
+
+    def make_room(self):
+        each(self.hosts, lambda host: host.run(f"rm -f {self.database.home}/other"))
+
+    def fill_primary(self, primary, replica):
+        self.fill(primary, 120)
+        self.await_status("nearly full")
+        expect(self.database.holders() == [primary], "it has switched over for a warning")
+        self.fill(primary, 1)
+        until("the switchover", lambda: self.database.holders() == [replica])
+        self.await_writes()
+        print(self.await_status("is full"), flush=True)
+        self.make_room()
+
+    def fill_both(self, primary, replica):
+        self.fill(replica, 100)
+        self.await_status("nearly full")
+        self.fill(primary, 40)
+        print(self.await_status("so writes fail"), flush=True)
+        expect(self.database.holders() == [primary], "it has switched over to a disk that is nearly as full")
+        self.make_room()
+
+    def outgrow_wal(self, primary, replica):
+        """More WAL is written than the disk holds."""
+        copies = self.copies_made(replica)
+        self.ask(primary, "alter system set max_wal_size = '128MB'; select pg_reload_conf()")
+        self.cluster.run(f"mkctl standby {replica} --wait")
+        for _ in range(12):
+            self.write_wal(primary, 100)
+            until("the WAL to be given up", lambda: self.ask(
+                primary, "select coalesce(max(pg_current_wal_lsn() - restart_lsn), 0) < 240e6 from pg_replication_slots"
+            ) == "t")
+        began = time.monotonic()
+        self.cluster.run(f"mkctl unstandby {replica}")
+        self.settle()
+        print(f"it was a synchronous replica again after {time.monotonic() - began:.0f} s", flush=True)
+        expect(self.copies_made(replica) == copies + 1, "it was not copied exactly once")
+        until("the stale copy to go", lambda: replica.succeeds(f"! test -e {self.database.home}/patroni.stale"))
+
+
+class AdoptedTrial(CareTrial):
+    steps = ["check_adopted", "cut_primary", "check_adopted", "recreate", "check_adopted"]
+
+    def check_adopted(self, primary, _):
+        found = self.ask(primary, """select count(*) from old; show work_mem; show max_connections;
+            show statement_timeout; show log_line_prefix""").splitlines()
+        expect(found == [str(self.database.rows), "7MB", "123", "77s", "it's %m"], found)
+        connect = f"PGPASSWORD={PASSWORD} psql -c ''"
+        primary.run(f"{connect} -h 127.0.0.1 -U postgres")
+        expect(not primary.succeeds(f"{connect} -h {self.database.address} -U shop postgres"), "its rules are wider")
