@@ -26,7 +26,8 @@ public sealed class PostgresOriginTests : IClusterReader
     {
         _traitsOf = (node, _) => node == "vapp2" ? new() { ["missing"] = "the package patroni" } : [];
 
-        Assert.Equal("vapp2 lacks the package patroni", Assert.Single((await ExpandAsync()).Mistakes).Message);
+        Assert.Equal(["vapp2 lacks the package patroni. Install it first."], (await ExpandAsync()).Notes);
+        Assert.Equal("vapp2 lacks the package patroni", Assert.Single((await ExpandAsync("vapp1")).Mistakes).Message);
     }
 
     [Theory]

@@ -31,8 +31,8 @@ internal static class NewPostgres
             PostgresPorts.GatewayFirst + offset, PostgresPorts.ApiFirst + offset);
         RequireFree(settings, gateways);
 
-        var origin = await new PostgresHosts(name, settings.Hosts.ConvertAll(host => host.Node), cluster, cancellation)
-            .FindOriginAsync(recipe.Adopt);
+        var hosts = new PostgresHosts(name, settings.Hosts.ConvertAll(host => host.Node), cluster, cancellation);
+        var origin = await hosts.FindOriginAsync(recipe.Adopt);
         if (recipe.HasPort && origin?.Port is { } kept && kept != recipe.Port)
         {
             throw Mistakes.Invalid("port", $"{recipe.Port}", $"{kept}, since an adopted database keeps its port");
@@ -46,7 +46,7 @@ internal static class NewPostgres
         objects.RemoveAll(made => made.Secret is not null && all.Any(o => o.Title() == made.Title()));
         NewNames.Require(all, objects);
         await ExistingDatabases.RequireNoneAsync(settings, recipe.HasPort, all, cluster, cancellation);
-        return (objects, origin?.Notes ?? []);
+        return (objects, [.. hosts.Missing.Select(one => $"{one}. Install it first."), .. origin?.Notes ?? []]);
     }
 
     private static void RequireFree(PatroniSettings settings, List<V1.Object> gateways)

@@ -5,6 +5,9 @@ namespace Microkernel.Workflows.Recipes;
 /// <summary>Asks the hosts of a new database what they lack for it, and which data they have.</summary>
 internal sealed class PostgresHosts(string name, List<string> nodes, IClusterReader cluster, CancellationToken ct)
 {
+    /// <summary>What the hosts lack. A script may install it after it has declared the database.</summary>
+    public List<string> Missing { get; private set; } = [];
+
     /// <summary>Returns null if the database will be empty.</summary>
     /// <param name="adopt">As in the recipe.</param>
     /// <exception cref="MistakeException">A host is not ready, or the data cannot be taken over.</exception>
@@ -26,6 +29,7 @@ internal sealed class PostgresHosts(string name, List<string> nodes, IClusterRea
             };
         }
 
+        RequireComplete();
         if (holder is not null)
         {
             throw Mistakes.Refused(
@@ -36,6 +40,7 @@ internal sealed class PostgresHosts(string name, List<string> nodes, IClusterRea
         var port = found.Traits.GetValueOrDefault("port");
         await AskAllAsync(
             node => node == source ? [] : [$"port={port}", .. Lines(found, "needs").Select(one => $"need={one}")]);
+        RequireComplete();
         return Read(found, hosts) with
         {
             Adopted = (source, found.Traits.GetValueOrDefault("cluster", "")),
@@ -66,10 +71,17 @@ internal sealed class PostgresHosts(string name, List<string> nodes, IClusterRea
             facts[node] = await AskAsync(node, argumentsOf(node));
         }
 
-        var lacks = nodes.SelectMany(node => Lines(facts[node], "missing"), (node, one) => $"{node} lacks {one}");
-        return lacks.ToList() is [var first, .. var others]
-            ? throw Mistakes.Refused("hosts", first, "Install what is missing, and repeat the command.", [.. others])
-            : facts;
+        Missing = [.. nodes.SelectMany(node => Lines(facts[node], "missing"), (node, one) => $"{node} lacks {one}")];
+        return facts;
+    }
+
+    /// <summary>An adoption stops a database that works.</summary>
+    private void RequireComplete()
+    {
+        if (Missing is [var first, .. var others])
+        {
+            throw Mistakes.Refused("hosts", first, "Install what is missing, and repeat the command.", [.. others]);
+        }
     }
 
     private async Task<HostFact> AskAsync(string node, string[] arguments)

@@ -48,9 +48,17 @@ internal sealed class RestartCommand : ClusterCommand
         if (before is [{ Resource.Agent: Databases.GatewayAgent }] && !session.IsForced)
         {
             var now = await session.ReadStatusAsync("Asking for the status", cancellation);
-            if (RollingRestart.IsPossible(now, names[0]))
+            try
             {
-                return await new RollingRestart(session, names[0], cancellation).RunAsync(now, session.Value(_dryRun));
+                if (RollingRestart.IsPossible(now, names[0]))
+                {
+                    var restart = new RollingRestart(session, names[0], cancellation);
+                    return await restart.RunAsync(now, session.Value(_dryRun));
+                }
+            }
+            catch (CommandFailure e) when (e.Next == RpcFailures.UseAnotherRole)
+            {
+                session.Remark("note: only an operator may restart the members in turn, so they restart together.");
             }
         }
 
