@@ -59,7 +59,8 @@ public class WaitTests
         Assert.Contains(
             "  mail stays on n1: no action is taken on it: it is not managed\n", run.Error, StringComparison.Ordinal);
         Assert.Equal(
-            (ExitCodes.Failed, "n2", "n2*"), (run.ExitCode, cluster.Hosts.PlacesOf("web"), cluster.Hosts.PlacesOf("db")));
+            (ExitCodes.Failed, "n2", "n2*"),
+            (run.ExitCode, cluster.Hosts.PlacesOf("web"), cluster.Hosts.PlacesOf("db")));
     }
 
     [Theory]
