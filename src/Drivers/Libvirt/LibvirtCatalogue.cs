@@ -43,6 +43,8 @@ internal static class LibvirtCatalogue
             },
             RestartNeedsConsent = true,
             DefersParameters = true,
+            MigrationLimit = 2,
+            ShutdownTimeoutParameter = "shutdown-timeout",
             UtilizationParameters = { [Memory] = "memory" },
         },
         Parameters =

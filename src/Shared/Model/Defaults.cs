@@ -17,9 +17,6 @@ public static class Defaults
     /// <summary>The agent of the guests that the cluster creates.</summary>
     public const string GuestAgent = "libvirt:domain";
 
-    /// <summary>How many of them migrate from or to a node at once, unless the cluster has its own limit.</summary>
-    public const int GuestMigrationLimit = 2;
-
     /// <summary>Begins a parameter of theirs whose value replaces another's at the next start.</summary>
     public const string NextStartPrefix = "next.";
 

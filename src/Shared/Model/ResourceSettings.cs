@@ -32,17 +32,10 @@ public static class ResourceSettings
     public static TimeSpan? EffectiveFailureTimeout(this ResourceSpec resource) =>
         resource.FailureTimeout.ToTimeSpanOrNull() is { Ticks: not 0 } timeout ? timeout : null;
 
-    /// <summary>Returns how long an operation may take. A guest's stop lasts a minute beyond its shutdown.</summary>
-    public static TimeSpan TimeoutOf(this ResourceSpec resource, Operation operation, EffectiveCluster cluster)
-    {
-        var declared = resource.Operations.FirstOrDefault(o => o.Operation == operation)?.Timeout.ToTimeSpanOrNull()
-            ?? cluster.OperationTimeout;
-        return operation == Operation.Stop && resource.Agent == Defaults.GuestAgent
-            && DurationText.TryParse(resource.Parameters.GetValueOrDefault("shutdown-timeout", ""), out var grace)
-            && grace < TimeSpan.FromDays(1) && grace + TimeSpan.FromMinutes(1) > declared
-                ? grace + TimeSpan.FromMinutes(1)
-                : declared;
-    }
+    /// <summary>Returns how long an operation may take.</summary>
+    public static TimeSpan TimeoutOf(this ResourceSpec resource, Operation operation, EffectiveCluster cluster) =>
+        resource.Operations.FirstOrDefault(o => o.Operation == operation)?.Timeout.ToTimeSpanOrNull()
+        ?? cluster.OperationTimeout;
 
     /// <summary>Returns what a failure of an operation leads to.</summary>
     public static OnFail OnFailOf(this ResourceSpec resource, Operation operation, EffectiveCluster cluster) =>

@@ -14,6 +14,8 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
 
     private readonly PasswordChanges _passwords = new(setup.Time);
 
+    public static AgentTraits Traits { get; } = new() { ElectsPrimary = true };
+
     public string Name => "etcd:gateway";
 
     public bool ChecksItself => true;
@@ -21,7 +23,7 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
     public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) => new(new Agent
     {
         Name = Name,
-        Traits = new() { ElectsPrimary = true },
+        Traits = Traits,
         Summary = "etcd's JSON API on 127.0.0.1, for one user and one prefix of the cluster's store",
         Parameters =
         {

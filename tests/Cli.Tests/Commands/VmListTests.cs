@@ -43,16 +43,6 @@ public sealed class VmListTests
         Assert.Contains("backed up to /b/1 on b", run.Output, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData(Operation.Stop, 31 * 60)]
-    [InlineData(Operation.Start, 20)]
-    public void ShutdownTimeout_GivesTheStopAMinuteMore(Operation operation, int seconds)
-    {
-        var guest = GuestObjects.Guest("web", new() { ["shutdown-timeout"] = "30m" })[0].Resource;
-
-        Assert.Equal(seconds, guest.TimeoutOf(operation, EffectiveCluster.Of(new ClusterSpec())).TotalSeconds);
-    }
-
     private static async Task<ScriptedCluster> StartAsync() => (await ScriptedCluster.StartAsync())
         .Answer<ListRequest>(_ => new ListResponse
         {

@@ -23,6 +23,18 @@ public sealed class ActionTimeoutsTests
     }
 
     [Theory]
+    [InlineData("libvirt:domain", Order.Stop, 31 * 60)]
+    [InlineData("libvirt:domain", Order.Start, 20)]
+    [InlineData("ocf:test:any", Order.Stop, 20)]
+    public void ShutdownTimeout_OfAnAgentThatHasOne_GivesTheStopAMinuteMore(string agent, Order kind, int seconds)
+    {
+        var snapshot = Snapshots.Online("a").Declare("kind: Resource\nmetadata: { name: web }\n"
+            + $"spec: {{ agent: '{agent}', parameters: {{ shutdown-timeout: 30m }} }}");
+
+        Assert.Equal(seconds, ActionTimeouts.Declared(snapshot, "web", kind).TotalSeconds);
+    }
+
+    [Theory]
     [InlineData(120, 10, 120)]
     [InlineData(10, 120, 120)]
     public void Stop_DeclaredOtherwiseSinceTheStart_GetsTheLongerTimeout(int started, int declared, int seconds)

@@ -8,6 +8,7 @@ using Microkernel.Api.StatusReporting;
 using Microkernel.Api.Verdicts;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Transitions;
+using Microkernel.Model.Agents;
 using Microkernel.Model.Goals;
 using Microkernel.Model.Verdicts;
 using Microkernel.Notify.V1;
@@ -145,7 +146,10 @@ public sealed class VerdictTests
         var status = Script.Status(stage.Script.Leader);
         var core = stage.Script.Leader.Core!;
         var judge = new ResourceJudge(status, core.Get<ClusterTracker>().Current, core.Get<TransitionPublisher>().Plan);
-        var db = new ResourceStatus(status.Resources.Single(resource => resource.Name == "db")) { Agent = agent };
+        var db = new ResourceStatus(status.Resources.Single(resource => resource.Name == "db"))
+        {
+            ElectsPrimary = AgentTraitsTable.Shipped.Of(agent).ElectsPrimary,
+        };
 
         Assert.Equal(expected, judge.Of(db, last: null).Availability);
     });

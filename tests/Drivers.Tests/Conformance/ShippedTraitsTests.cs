@@ -4,8 +4,10 @@ using Microkernel.Drivers.Drbd;
 using Microkernel.Drivers.Drbd.Pools;
 using Microkernel.Drivers.Fencing.Agents;
 using Microkernel.Drivers.Iscsi.Targets;
+using Microkernel.Drivers.Libvirt;
 using Microkernel.Drivers.Ocf;
 using Microkernel.Drivers.Xen.Domains;
+using Microkernel.EtcdGateway;
 using Microkernel.Model.Agents;
 
 namespace Microkernel.Drivers.Tests.Conformance;
@@ -19,7 +21,8 @@ public sealed class ShippedTraitsTests
         Agent[] own =
         [
             DrbdCatalogue.Describe("drbd:resource"), PoolCatalogue.Pool, PoolCatalogue.Volume,
-            TargetCatalogue.Describe("iscsi:target"), DomainCatalogue.Agent,
+            TargetCatalogue.Describe("iscsi:target"), DomainCatalogue.Agent, LibvirtCatalogue.Domain,
+            new() { Name = "etcd:gateway", Traits = GatewayAgent.Traits },
         ];
         var declared = own.Select(agent => $"{agent.Name} {agent.Traits}")
             .Concat(OcfAgentTraits.All.Concat(FenceAgentTraits.All).Select(one => $"{one.Key} {one.Value}")).ToList();

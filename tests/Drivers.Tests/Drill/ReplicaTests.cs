@@ -1,4 +1,5 @@
 using Microkernel.Drill.Checks;
+using Microkernel.Model.Agents;
 using Microkernel.V1;
 
 namespace Microkernel.Drill.Tests;
@@ -109,6 +110,7 @@ public sealed class ReplicaTests
         {
             Name = "disk",
             Agent = agent,
+            ElectsPrimary = AgentTraitsTable.Shipped.Of(agent).ElectsPrimary,
             Instances =
             {
                 new InstanceStatus { Node = "a", State = RunState.Started, Promoted = true },

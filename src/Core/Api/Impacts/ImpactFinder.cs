@@ -48,7 +48,8 @@ internal sealed class ImpactFinder(PlanComparison change, Findings findings)
             return null;
         }
 
+        var defers = change.After.Agents.Has(agent, traits => traits.DefersParameters);
         return end.Has(ImpactEffect.Restarts, ImpactCause.Edited, $"Stop it first with 'mkctl disable {end.Resource}'"
-            + (change.After.Agents.Of(agent).DefersParameters ? ", or set next.PARAMETER for its next start" : ""));
+            + (defers ? ", or set next.PARAMETER for its next start" : ""));
     }
 }

@@ -90,6 +90,9 @@ internal static class ResourceStatuses
         }
 
         status.Instances.Add(InstanceStatuses.Of(monitoring, records, underWay));
+        // A driver that describes the members of its service also scores them.
+        status.ElectsPrimary = status.Promotable && status.Instances.All(one => one.Detail.Length == 0)
+            && monitoring.Snapshot.Agents.Has(status.Agent, traits => traits.ElectsPrimary);
         var active = status.Instances.Where(one => one.State != RunState.Starting).ToList();
         status.Nodes.Add(active.Select(one => one.Node).Distinct());
         status.Since = records.Where(one => active.Any(instance => instance.Node == one.At.Node))

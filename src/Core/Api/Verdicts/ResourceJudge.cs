@@ -121,7 +121,7 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
 
         return resource.Nodes.Select(node => NodeAttributes.ProblemAt(snapshot, new(node, resource.Name)))
                 .OfType<Problem>().FirstOrDefault()?.Message.TrimEnd('.')
-            ?? (demand.NoSuccessor.Length > 0 && !ElectingAgents.Include(resource)
+            ?? (demand.NoSuccessor.Length > 0 && !resource.ElectsPrimary
                 ? Because("no replica could be promoted", demand.NoSuccessor)
                 : null);
     }

@@ -12,8 +12,12 @@ namespace Microkernel.Kernel.Resources;
 internal static class ActionTimeouts
 {
     /// <summary>What the resource declares for the operation, or the cluster's default.</summary>
-    public static TimeSpan Declared(ClusterSnapshot snapshot, string resource, Order kind) =>
-        SpecOf(snapshot, resource).TimeoutOf(ActionKindMap.Of(kind).Declared, snapshot.Cluster);
+    public static TimeSpan Declared(ClusterSnapshot snapshot, string resource, Order kind)
+    {
+        var (spec, operation) = (SpecOf(snapshot, resource), ActionKindMap.Of(kind).Declared);
+        var timeout = spec.TimeoutOf(operation, snapshot.Cluster);
+        return operation == Operation.Stop ? Waits.Longest(timeout, ForShutdown(snapshot, spec)) : timeout;
+    }
 
     /// <summary>
     /// The longest of what is declared, what it was started with and, where nobody declared one, what its agent
@@ -36,6 +40,17 @@ internal static class ActionTimeouts
 
     /// <summary>How long the next action may have to wait for one whose end nobody saw.</summary>
     public static TimeSpan OfUnfinished(ResourceRecord? record) => record?.Unfinished?.Timeout?.ToTimeSpan() ?? default;
+
+    /// <summary>A stop that waits for a clean shutdown needs time afterwards to cut the power.</summary>
+    private static TimeSpan ForShutdown(ClusterSnapshot snapshot, ResourceSpec spec)
+    {
+        var parameter = snapshot.Agents.Declaring(spec.Agent, traits => traits.ShutdownTimeoutParameter.Length > 0)
+            .ShutdownTimeoutParameter;
+        return DurationText.TryParse(spec.Parameters.GetValueOrDefault(parameter, ""), out var wait)
+            && wait < TimeSpan.FromDays(1)
+                ? wait + TimeSpan.FromMinutes(1)
+                : TimeSpan.Zero;
+    }
 
     private static ResourceSpec SpecOf(ClusterSnapshot snapshot, string resource) =>
         snapshot.DeclarationOf(resource)?.Resource ?? new();

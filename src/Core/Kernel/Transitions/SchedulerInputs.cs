@@ -49,6 +49,7 @@ internal sealed class SchedulerInputs
             Forming = ClusterFormation.Waits(snapshot) || snapshot.OfKind(Object.SpecOneofCase.Node).Any(node =>
                 StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))),
             Configuration = ConfigurationOf(snapshot),
+            Agents = snapshot.Agents,
             Nodes =
             [
                 .. snapshot.OfKind(Object.SpecOneofCase.Node).Select(node => NodeOf(

@@ -1,3 +1,4 @@
+using Microkernel.Model.Agents;
 using Microkernel.Scheduling.Configuration;
 
 namespace Microkernel.Scheduling.Observation;
@@ -17,6 +18,9 @@ public sealed record SchedulerInput
 
     /// <summary>Gets what is declared.</summary>
     public required ClusterConfiguration Configuration { get; init; }
+
+    /// <summary>Gets what the drivers say of their agents.</summary>
+    public AgentTraitsTable Agents { get; init; } = AgentTraitsTable.Shipped;
 
     /// <summary>Gets every node of the cluster with what was seen on it; their order does not matter.</summary>
     public required IReadOnlyList<NodeObservation> Nodes { get; init; }

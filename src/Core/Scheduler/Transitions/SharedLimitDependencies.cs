@@ -1,4 +1,3 @@
-using Microkernel.Model;
 using Microkernel.Scheduling.Configuration;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Scheduling.Reporting;
@@ -48,12 +47,17 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
 
         if (state.Cluster.MigrationLimit > 0)
         {
-            LimitMigrations(moving, (int)Math.Min(state.Cluster.MigrationLimit, int.MaxValue));
+            LimitMigrations(moving.Where(Migrates), (int)Math.Min(state.Cluster.MigrationLimit, int.MaxValue));
+            return;
         }
-        else if (Array.FindAll(moving, change => change.Instance.Declared.Object.Resource.Agent == Defaults.GuestAgent)
-            is { Length: > Defaults.GuestMigrationLimit } guests)
+
+        foreach (var alike in moving.Where(Migrates).GroupBy(change => change.Instance.Declared.Object.Resource.Agent))
         {
-            LimitMigrations(guests, Defaults.GuestMigrationLimit);
+            if (state.Input.Agents.Declaring(alike.Key, traits => traits.MigrationLimit > 0).MigrationLimit
+                is > 0 and var limit)
+            {
+                LimitMigrations(alike, (int)Math.Min(limit, int.MaxValue));
+            }
         }
     }
 
@@ -102,9 +106,11 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
         }
     }
 
-    private static void LimitMigrations(InstanceChange[] moving, int limit)
+    private static bool Migrates(InstanceChange change) => change.IsLive || change.Instance.Destination >= 0;
+
+    private static void LimitMigrations(IEnumerable<InstanceChange> migrating, int limit)
     {
-        var migrations = moving.Where(change => change.IsLive || change.Instance.Destination >= 0)
+        var migrations = migrating
             .SelectMany(change => change.Copies.Where(copy => copy.Started is not null))
             .Select(copy => (Begins: copy.Entering, Ends: copy.Started!, To: copy.Node))
             .OrderBy(one => one.Begins is { IsUnderWay: false });

@@ -35,6 +35,7 @@ internal static class OcfAgentTraits
         ["ocf:heartbeat:Xen"] = Guest("name", "xmfile"),
         ["ocf:heartbeat:VirtualDomain"] = Guest("config"),
         ["ocf:heartbeat:iSCSITarget"] = Takes("iSCSI target", ["iqn"]),
+        ["ocf:heartbeat:mariadb"] = new() { ElectsPrimary = true },
     };
 
     private static AgentTraits Guest(params string[] parameters) =>

@@ -31,7 +31,11 @@ public sealed class AgentTraitsTable(IReadOnlyDictionary<string, AgentTraitsInfo
             : None);
 
     /// <summary>Tells whether an agent has a trait that drivers of earlier versions did not declare.</summary>
-    public bool Has(string agent, Func<AgentTraitsInfo, bool> trait) => trait(Of(agent)) || trait(Shipped.Of(agent));
+    public bool Has(string agent, Func<AgentTraitsInfo, bool> trait) => trait(Declaring(agent, trait));
+
+    /// <summary>Returns the traits of an agent from which to read one that earlier drivers did not declare.</summary>
+    public AgentTraitsInfo Declaring(string agent, Func<AgentTraitsInfo, bool> trait) =>
+        Of(agent) is var known && trait(known) ? known : Shipped.Of(agent);
 
     /// <summary>Returns the traits of a fence agent, by the name that a FenceDevice has for it.</summary>
     public AgentTraitsInfo OfFenceAgent(string agent) => Of(FencePrefix + agent);

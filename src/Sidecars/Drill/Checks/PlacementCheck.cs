@@ -65,7 +65,7 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
     private IEnumerable<string> Electing =>
         from placed in _now
         join resource in snapshot.Status.Resources on placed.Key equals resource.Name
-        where ElectingAgents.Include(resource)
+        where resource.ElectsPrimary
         where placed.Any(place => place.Promoted) && !Left(placed.Key).Any(place => place.Promoted)
             && Left(placed.Key).Any(place => snapshot.InstanceOn(placed.Key, place.Node) is not null)
         select placed.Key;
