@@ -40,6 +40,11 @@ public sealed class DeclaredCluster : IAsyncDisposable
             {
                 Objects = { cluster._objects.Values.Where(o => request.Kind is "" || o.KindName() == request.Kind) },
             })
+            .Answer<GetRequest>(request => new GetResponse
+            {
+                Object = cluster._objects.GetValueOrDefault($"{request.Kind}/{request.Name}")
+                    ?? throw new RpcException(new Status(StatusCode.NotFound, $"'{request.Name}' is not declared")),
+            })
             .Answer<ApplyRequest>(cluster.Apply)
             .Answer<DeleteRequest>(request =>
             {

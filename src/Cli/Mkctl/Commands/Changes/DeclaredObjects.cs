@@ -51,6 +51,24 @@ internal static class DeclaredObjects
         return [.. names.Distinct().Select(name => Find(all, name))];
     }
 
+    /// <summary>Returns the object of one name. Most are resources, which are found without a list of all.</summary>
+    /// <exception cref="CommandFailure">There is none, or several.</exception>
+    public static async Task<V1.Object> FindAsync(CommandSession session, string name, CancellationToken cancellation)
+    {
+        var request = new GetRequest { Kind = nameof(SpecCase.Resource), Name = name };
+        try
+        {
+            return (await session.ReadAsync(
+                "Reading",
+                (invoker, options) => new ObjectService.ObjectServiceClient(invoker).GetAsync(request, options),
+                cancellation)).Object;
+        }
+        catch (CommandFailure e) when (e.ExitCode == ExitCodes.NotFound)
+        {
+            return Find(await ListAsync(session, null, cancellation), name);
+        }
+    }
+
     private static V1.Object Find(IReadOnlyList<V1.Object> all, string name)
     {
         var parts = name.Split('/', 2);

@@ -46,20 +46,20 @@ internal sealed class SetCommand : ChangeCommand
             throw Failures.CommandFailure.Usage("KEY=VALUE", null, "missing: what to set, such as target=10.0.0.5");
         }
 
-        var objects = await DeclaredObjects.FindAsync(session, [session.Value(_name)], cancellation);
-        var known = FieldChanges.ParametersOf(objects[0])?.Keys.ToHashSet() ?? [];
-        var agent = objects[0].Resource?.Agent;
+        var item = await DeclaredObjects.FindAsync(session, session.Value(_name), cancellation);
+        var known = FieldChanges.ParametersOf(item)?.Keys.ToHashSet() ?? [];
+        var agent = item.Resource?.Agent;
         foreach (var (key, value) in assignments)
         {
-            FieldChanges.Set(objects[0], key, value);
+            FieldChanges.Set(item, key, value);
             if (agent == Defaults.GuestAgent && !assignments.Any(one => one.Key == Defaults.NextStartPrefix + key))
             {
                 // It would override the new value.
-                objects[0].Resource.Parameters.Remove(Defaults.NextStartPrefix + key);
+                item.Resource?.Parameters.Remove(Defaults.NextStartPrefix + key);
             }
         }
 
-        if (objects[0].Resource is { } resource && resource.Agent != agent)
+        if (item.Resource is { } resource && resource.Agent != agent)
         {
             resource.Agent = await Agents.FullNameAsync(session, resource.Agent, cancellation);
         }
@@ -67,10 +67,10 @@ internal sealed class SetCommand : ChangeCommand
         if (ChecksParameters(session))
         {
             await ParameterCheck.RunAsync(
-                session, objects[0], assignments.Where(one => !known.Contains(one.Key)), cancellation);
+                session, item, assignments.Where(one => !known.Contains(one.Key)), cancellation);
         }
 
-        _operations.ApplyTo(session, objects[0]);
-        return objects;
+        _operations.ApplyTo(session, item);
+        return [item];
     }
 }
