@@ -13,6 +13,7 @@ import { remove } from "../configuration/remove";
 import type { Action, Offer } from "../components/question";
 import { count, some } from "../components/words";
 import { ban, bansOf, unban } from "./bans";
+import { isDatabase } from "./database";
 import { placesOf, promotedOn, specOfWhole, titleOfWhole, type Whole } from "./whole";
 
 const calls = OperationService.method;
@@ -66,7 +67,12 @@ const restart = (wholes: readonly Whole[]): Action => ({
   needs: calls.restart,
   question: {
     title: `Restart ${named(wholes)}?`,
-    text: ["Resources that depend on it are stopped first, and started again afterwards."],
+    text: [
+      "Resources that depend on it are stopped first, and started again afterwards.",
+      ...membersOf(wholes)
+        .filter(isDatabase)
+        .map(({ name }) => `All members of ${name} stop at once. To restart them in turn, run 'mkctl restart ${name}'.`),
+    ],
     stops: membersOf(wholes).map(({ name }) => name),
   },
   run: async () => {
