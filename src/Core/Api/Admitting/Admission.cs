@@ -119,11 +119,12 @@ internal sealed class Admission(
         var majority = await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)]);
         var addresses = await HostAddressRule.CheckAsync(change);
         var patches = await PatchRule.CheckAsync(change, hosts, ct);
+        var guests = await GuestRule.CheckAsync(change, hosts, ct);
         Objection?[] all =
         [
             .. EmptyNodeRule.Check(before, after), CutOverRule.Check(before, after), .. ResumeRule.Check(before, after),
             .. NewCheckRule.Check(before, after), majority, .. addresses, .. ServiceRule.Check(before, after),
-            .. patches, .. ImpactRule.Check(impacts),
+            .. patches, .. guests, .. ImpactRule.Check(impacts),
         ];
         return [.. all.OfType<Objection>().Distinct()];
     }

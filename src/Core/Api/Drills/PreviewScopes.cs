@@ -16,6 +16,16 @@ internal static class PreviewScopes
 {
     private const int HostsMax = 3;
 
+    /// <summary>
+    /// Whether a change cannot take a failover away: it moves nothing, and only says whom to notify, how often to
+    /// look, or how much a resource likes to stay. The scheduler weighs that last, once all have a place.
+    /// </summary>
+    public static bool IsNeedless(ClusterSnapshot before, Plan? plan, IEnumerable<Object> changed) =>
+        plan is { Actions.Count: 0 } && changed.All(next => next.SpecCase == Kind.Alert
+            || (next.SpecCase == Kind.Resource && before.Find(Kind.Resource, next.Name()) is { } old
+                && old.Metadata.Annotations.Equals(next.Metadata.Annotations)
+                && WithoutTuning(old.Resource).Equals(WithoutTuning(next.Resource))));
+
     /// <summary>Returns null, which means the whole cluster, where the planner has failed.</summary>
     public static PreviewScope? Of(
         ClusterSnapshot snapshot, Plan? plan, IReadOnlyList<Object> changed, IEnumerable<ObjectReference> deleted)
@@ -45,6 +55,19 @@ internal static class PreviewScopes
         // That may be the room which the failover of another host needs.
         bool TakesRoom(Object? declared) => declared?.Resource is { } spec
             && (spec.Utilization.Count > 0 || snapshot.Agents.Of(spec.Agent).UtilizationParameters.Count > 0);
+    }
+
+    private static ResourceSpec WithoutTuning(ResourceSpec spec)
+    {
+        var rest = new ResourceSpec(spec);
+        if (Math.Abs(spec.Stickiness) < Scores.Infinity)
+        {
+            rest.ClearStickiness();
+        }
+
+        rest.Operations.Clear();
+        rest.Operations.Add(spec.Operations.Where(one => one.Operation != Operation.Monitor));
+        return rest;
     }
 
     /// <summary>The resources and groups that an object is about; an empty name for the cluster as a whole.</summary>

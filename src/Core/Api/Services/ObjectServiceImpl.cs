@@ -18,7 +18,7 @@ namespace Microkernel.Api.Services;
 /// <summary>Applies, reads and deletes objects.</summary>
 internal sealed class ObjectServiceImpl(
     ClusterTracker tracker, ObjectWriter writer, ResourceRenamer renamer, DrillWarnings drill, AuditTrail trail,
-    ManifestParser manifests, FenceCorrections corrections, GuestEdits guests)
+    ManifestParser manifests, FenceCorrections corrections)
     : ObjectService.ObjectServiceBase
 {
     public override async Task<ApplyResponse> Apply(ApplyRequest request, ServerCallContext context)
@@ -39,24 +39,18 @@ internal sealed class ObjectServiceImpl(
             return kept;
         }
 
-        if (await guests.CheckAsync(request, context.CancellationToken) is [_, ..] objections)
-        {
-            // Any other refusal is more to the point.
-            await writer.ApplyAsync(new(request) { DryRun = true }, audit: null, context.CancellationToken);
-            throw ValidationErrors.Exception(objections);
-        }
-
+        var before = tracker.Current;
         Plan? plan = null;
         var response = await writer.ApplyAsync(
             request, trail.Begin(context, "", ""), context.CancellationToken, admitted => plan = admitted);
         AuditInterceptor.MarkWritten(context);
-        if (response.Results.Any(result => result.Change != ApplyResult.Types.Change.Unchanged))
+        var changed = request.Objects
+            .Where((_, at) => response.Results[at].Change != ApplyResult.Types.Change.Unchanged).ToList();
+        if (request.Prune.Count > 0 || (changed.Count > 0 && !PreviewScopes.IsNeedless(before, plan, changed)))
         {
-            var changed = request.Objects
-                .Where((_, at) => response.Results[at].Change != ApplyResult.Types.Change.Unchanged);
             var warnings = await drill.FindAsync(
                 response.Revision, request.DryRun ? request.Objects : [], request.DryRun ? request.Prune : [],
-                PreviewScopes.Of(tracker.Current, plan, [.. changed], request.Prune), context.CancellationToken);
+                PreviewScopes.Of(tracker.Current, plan, changed, request.Prune), context.CancellationToken);
             response.Warnings.Add(warnings);
             response.FieldWarnings.Add(warnings.Select(FieldWarnings.General));
         }

@@ -75,6 +75,6 @@ internal static class ApiServices
             .AddAlias<IReportSource, HostHealthMonitor>();
         services.AddSingleton<SupersededHosts>().AddAlias<IReportSource, SupersededHosts>();
         services.AddSingleton<ConsoleFiles>();
-        services.AddSingleton<GuestDrivers>().AddSingleton<GuestEdits>();
+        services.AddSingleton<GuestDrivers>();
     }
 }

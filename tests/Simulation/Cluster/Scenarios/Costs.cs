@@ -1,6 +1,7 @@
 using Microkernel.Api.Drills;
 using Microkernel.Api.Planning;
 using Microkernel.Api.Services;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 using Simulation.Cluster.Administration;
 using Simulation.Cluster.Faults;
@@ -59,6 +60,20 @@ internal static class Costs
         plans += queries.Made;
         plans += PreviewScopes.Of(leader.Snapshot, queries.ReadCurrent(), request.Objects, [])!.Hosts.Count;
         script.World.Check(plans == 3, "work is shared", $"{plans} plans");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Change_ThatCannotTakeAFailoverAway_WaitsForNoDrill(Script script)
+    {
+        new Stage(script).Then("Resource a");
+        var (before, plan) = (script.Leader.Core!.Get<ClusterTracker>().Current,
+            script.Leader.Core!.Get<PlanQuery>().ReadCurrent());
+
+        Expect(IsNeedless("stickiness: 5") && IsNeedless("operations: [{ operation: monitor, interval: 3s }]"));
+        Expect(!IsNeedless("stickiness: INFINITY") && !IsNeedless("priority: 5"));
+        Expect(!IsNeedless("utilization: { cpu: 3 }") && !IsNeedless("parameters: { port: '80' }"));
+
+        bool IsNeedless(string fields) => PreviewScopes.IsNeedless(before, plan, Stage.Read($"Resource a = {fields}"));
     }
 
     [Scenario(2)]

@@ -1,11 +1,10 @@
 using Grpc.Core;
-using Microkernel.Api.Calls;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;
 using Microkernel.V1;
 
-namespace Microkernel.Api.Services;
+namespace Microkernel.Api.Calls;
 
 /// <summary>Reaches the libvirt driver of any node.</summary>
 internal sealed class GuestDrivers(NodeForwarder forwarder, DriverRegistry drivers, NodeIdentity self)
