@@ -67,6 +67,25 @@ public sealed class TgtTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Users_ThatASecondTargetHasToo_StayWithTheFirst()
+    {
+        (string, string)[] users =
+            [("user", "guest"), ("password", "guest-secret"),
+                ("mutual-user", "host"), ("mutual-password", "host-secret")];
+        File.Copy(_folder.File("disk"), _folder.File("second"));
+        await ActAsync(ResourceAction.Start, users);
+
+        var second = await _driver.ActAsync("iscsi:target", "second", ResourceAction.Start,
+            [("iqn", $"{Iqn}2"), ("implementation", "tgt"), ("lun.1.device", _folder.File("second")),
+                ("portals", $"127.0.0.1:{_daemon.Port}"), .. users]);
+
+        Assert.Equal(Outcome.Ok, second.Outcome);
+        var lines = (await ShowAsync("target")).Split('\n', StringSplitOptions.TrimEntries);
+        Assert.Equal((2, 2), (lines.Count(line => line == "guest"), lines.Count(line => line == "host (outgoing)")));
+        Assert.DoesNotContain("guard", await ShowAsync("account"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Disk_AsDeclared_IsWhatInitiatorsSee()
     {
         await ActAsync(ResourceAction.Start, ("lun.1.serial", "images-1"), ("lun.1.read-only", "true"),

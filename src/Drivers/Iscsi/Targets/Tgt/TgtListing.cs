@@ -10,6 +10,9 @@ internal sealed record TgtListing(
     int Id, string Name, IReadOnlyDictionary<int, string> Disks, IReadOnlySet<int> WrittenThrough,
     IReadOnlyList<string> Admitted)
 {
+    /// <summary>Gets the accounts that are bound to it; an outgoing one is the target's own.</summary>
+    public List<(string Name, bool IsOutgoing)> Accounts { get; } = [];
+
     /// <summary>
     /// Reads what <c>tgtadm --op show --mode target</c> writes. tgt has no other form than this one for people.
     /// </summary>
@@ -18,7 +21,7 @@ internal sealed record TgtListing(
     {
         var targets = new List<TgtListing>();
         var (disks, through, admitted) = (new Dictionary<int, string>(), new HashSet<int>(), new List<string>());
-        var (lun, inList) = (0, false);
+        var (lun, inList, inAccounts) = (0, false, false);
         foreach (var line in text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
         {
             var words = line.Trim();
@@ -45,8 +48,15 @@ internal sealed record TgtListing(
             {
                 admitted.Add(words);
             }
+            else if (inAccounts && line.StartsWith("        ", StringComparison.Ordinal) && targets.Count > 0)
+            {
+                var isOutgoing = words.EndsWith(" (outgoing)", StringComparison.Ordinal);
+                targets[^1].Accounts.Add((words.Split(' ')[0], isOutgoing));
+            }
 
             inList = words == "ACL information:" || (inList && line.StartsWith("        ", StringComparison.Ordinal));
+            inAccounts = words == "Account information:"
+                || (inAccounts && line.StartsWith("        ", StringComparison.Ordinal));
         }
         // Each target's list ends with those that may log in; a text that ends before was cut.
         return targets.Count == 0 || text.LastIndexOf("ACL information:", StringComparison.Ordinal)

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Iscsi.Targets.Tgt;
@@ -63,9 +64,18 @@ internal sealed class TgtTarget(int controlPort) : ITargetImplementation, IDispo
 
     public async Task StopAsync(TargetSpec spec, CancellationToken deadline)
     {
-        if ((await ListAsync(deadline)).FirstOrDefault(target => target.Name == spec.Iqn) is { } target)
+        // A start may be about to give this target its accounts back.
+        await _change.WaitAsync(deadline);
+        try
         {
-            await RemoveAsync(target, deadline);
+            if ((await ListAsync(deadline)).FirstOrDefault(target => target.Name == spec.Iqn) is { } target)
+            {
+                await RemoveAsync(target, deadline);
+            }
+        }
+        finally
+        {
+            _change.Release();
         }
     }
 
@@ -113,12 +123,14 @@ internal sealed class TgtTarget(int controlPort) : ITargetImplementation, IDispo
 
         foreach (var user in spec.Users)
         {
-            await BindAsync(user, id, deadline);
+            await RenewAsync(user, deadline);
+            await BindAsync(user.Name, id, isOutgoing: false, deadline);
         }
 
         if (spec.Mutual is { } mutual)
         {
-            await BindAsync(mutual, id, deadline, "--outgoing");
+            await RenewAsync(mutual, deadline);
+            await BindAsync(mutual.Name, id, isOutgoing: true, deadline);
         }
 
         foreach (var initiator in Admitted(spec))
@@ -152,12 +164,47 @@ internal sealed class TgtTarget(int controlPort) : ITargetImplementation, IDispo
         }
     }
 
-    private async Task BindAsync(ChapUser user, string id, CancellationToken deadline, params string[] direction)
+    /// <summary>
+    /// Creates an account again, as it may be there with another password. Accounts belong to the whole daemon:
+    /// deleting one takes it from every target, and a target without accounts asks for no password. So those targets
+    /// have an account that nobody knows meanwhile, and then get theirs back.
+    /// </summary>
+    private async Task RenewAsync(ChapUser user, CancellationToken deadline)
     {
-        // An account of that name may be there with another password; without one this fails, and that is well.
+        var bound = (await ListAsync(deadline)).SelectMany(target => target.Accounts
+            .Where(account => account.Name == user.Name).Select(account => (Id: $"{target.Id}", account.IsOutgoing)))
+            .ToList();
+        var guarded = bound.FindAll(binding => !binding.IsOutgoing);
+        var guard = new ChapUser(
+            $"guard-{RandomNumberGenerator.GetHexString(8)}", RandomNumberGenerator.GetHexString(32));
+        if (guarded.Count > 0)
+        {
+            await _accounts.AddAsync(guard, deadline);
+        }
+
+        foreach (var (id, _) in guarded)
+        {
+            await BindAsync(guard.Name, id, isOutgoing: false, deadline);
+        }
+
+        // Without such an account this fails, and that is well.
         await _tool.TryRunAsync(deadline, Arguments("delete", "account", "--user", user.Name));
         await _accounts.AddAsync(user, deadline);
-        await AdmAsync("bind", "account", deadline, ["--tid", id, "--user", user.Name, .. direction]);
+        foreach (var (id, isOutgoing) in bound)
+        {
+            await BindAsync(user.Name, id, isOutgoing, deadline);
+        }
+
+        if (guarded.Count > 0)
+        {
+            await AdmAsync("delete", "account", deadline, "--user", guard.Name);
+        }
+    }
+
+    private async Task BindAsync(string user, string id, bool isOutgoing, CancellationToken deadline)
+    {
+        string[] direction = isOutgoing ? ["--outgoing"] : [];
+        await AdmAsync("bind", "account", deadline, ["--tid", id, "--user", user, .. direction]);
     }
 
     /// <summary>Has tgtd listen where it does not; its portals are for all of its targets, so they stay.</summary>
