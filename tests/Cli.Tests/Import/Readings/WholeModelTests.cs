@@ -110,6 +110,25 @@ public class WholeModelTests
         Assert.DoesNotContain("no Colocation", Import("set-warning-1.crm").ToText(), StringComparison.Ordinal);
 
     [Fact]
+    public void Order_OfTwoThatFollowAThird_GetsNoWarning() =>
+        Assert.DoesNotContain("no Colocation", Import("common-anchor-1.sh").ToText(), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("inf: a addr", "inf: b addr", false)]
+    [InlineData("inf: a files", "inf: b addr\ncolocation z inf: files addr", false)]
+    [InlineData("inf: a mirror:Master", "inf: b mirror:Master", false)]
+    [InlineData("inf: a mirror:Master", "inf: b mirror", true)]
+    [InlineData("inf: a addr", "100: b addr", true)]
+    [InlineData("inf: a addr", "-inf: b addr", true)]
+    public void Order_OfTwoThatFollowAThird_GetsAWarningIfTheyMayBeApart(string one, string other, bool warns)
+    {
+        var result = ImportedTexts.Of(Mount
+            + $"primitive a Dummy\nprimitive b Dummy\norder o Mandatory: a b\ncolocation x {one}\ncolocation y {other}");
+
+        Assert.Equal(warns, result.ToText().Contains("no Colocation", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Variable_ThatThePlaybookSets_IsInserted() =>
         Assert.Equal("192.0.2.10", Import("own-variable-1.yml").Get("addr").Resource.Parameters["ip"]);
 

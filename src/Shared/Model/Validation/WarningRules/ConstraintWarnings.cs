@@ -13,6 +13,8 @@ internal static class ConstraintWarnings
         var follows = set.Of(SpecOneofCase.Colocation).Where(o => o.Colocation.Score > 0)
             .SelectMany(o => ConstraintPairs.Of(o.Colocation))
             .ToLookup(p => Place(set, p.Resource), p => Place(set, p.With));
+        var anchors = set.Of(SpecOneofCase.Colocation).SelectMany(o => Anchors(set, o.Colocation))
+            .ToLookup(p => p.Resource, p => p.With);
         foreach (var o in set.Of(SpecOneofCase.Order).Where(
             o => o.Order.EffectiveKind() == OrderKind.Mandatory && o.Order.Sets.Count == 0))
         {
@@ -20,7 +22,8 @@ internal static class ConstraintWarnings
             var pair = Pair(set, first, then);
             var isJoined = pair.Item1 == pair.Item2 || together.Contains(pair)
                 || Reachable.From(pair.Item1, follows).Contains(pair.Item2)
-                || Reachable.From(pair.Item2, follows).Contains(pair.Item1);
+                || Reachable.From(pair.Item2, follows).Contains(pair.Item1)
+                || Reachable.From(pair.Item1, anchors).Overlaps(Reachable.From(pair.Item2, anchors));
             if (!isJoined)
             {
                 yield return o.Warning(
@@ -33,6 +36,26 @@ internal static class ConstraintWarnings
         {
             yield return warning;
         }
+    }
+
+    /// <summary>
+    /// Returns the pairs in which one must follow another that is on a single node. Two resources that follow the same
+    /// clone, or only prefer the same resource, may still be apart.
+    /// </summary>
+    private static IEnumerable<(string Resource, string With)> Anchors(ObjectSet set, ColocationSpec spec)
+    {
+        var isBinding = spec.Score >= Scores.Infinity && spec.NodeAttribute is "" or "#uname";
+        return from pair in isBinding ? ConstraintPairs.Of(spec) : []
+               where RoleOf(pair.Resource, spec.ResourceRole) != Role.Unpromoted
+               let anchor = Place(set, pair.With)
+               let clone = set.Find(SpecOneofCase.Group, anchor)?.Group.Clone_
+                   ?? set.Find(SpecOneofCase.Resource, anchor)?.Resource.Clone_
+               where clone is null
+                   || (clone.Promotable is { Max: <= 1 } && RoleOf(pair.With, spec.WithRole) == Role.Promoted)
+               select (Place(set, pair.Resource), anchor);
+
+        Role RoleOf(string name, Role ofPair) =>
+            spec.Sets.FirstOrDefault(one => one.Resources.Contains(name))?.Role ?? ofPair;
     }
 
     // Unordered, members of a group standing for the group.
