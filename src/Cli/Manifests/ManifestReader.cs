@@ -1,5 +1,6 @@
 using System.Text;
 using Microkernel.Model;
+using Microkernel.Model.Yaml;
 using Microkernel.V1;
 
 namespace Microkernel.Manifests;
@@ -25,9 +26,10 @@ public static class ManifestReader
         {
             return ReadObjects(text, file);
         }
-        catch (ManifestException e) when (PasteMistakes.Find(text, file) is { } mistake)
+        catch (ManifestException e) when (PasteMistakes.Find(text) is { } found)
         {
             // What the parser makes of the rest is only a consequence.
+            var mistake = new ManifestProblem(file, found.Line, found.Column, "", null, found.Message, found.Expected);
             throw new ManifestException([.. e.Problems.Where(problem => problem.Line == 0), mistake]);
         }
     }

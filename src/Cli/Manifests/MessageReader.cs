@@ -2,6 +2,7 @@ using System.Collections;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Microkernel.Model;
+using Microkernel.Model.Yaml;
 
 namespace Microkernel.Manifests;
 

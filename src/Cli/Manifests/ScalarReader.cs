@@ -3,6 +3,7 @@ using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Model;
+using Microkernel.Model.Yaml;
 
 namespace Microkernel.Manifests;
 
@@ -56,12 +57,7 @@ internal sealed class ScalarReader(ProblemList problems)
                     ? ByteString.CopyFrom(bytes, 0, length)
                     : null;
             case FieldType.Bool:
-                return node.IsQuoted ? null : text switch
-                {
-                    "true" or "True" or "TRUE" => true,
-                    "false" or "False" or "FALSE" => false,
-                    _ => null,
-                };
+                return node.IsQuoted ? null : YamlBoolean.Parse(text);
             case FieldType.Enum:
                 return EnumNames.TryParse(field.EnumType, text, out var number) ? number : null;
             case FieldType.Int32 when FieldAnnotations.Of(field).IsScore:

@@ -1,4 +1,4 @@
-using System.Buffers;
+using Microkernel.Model.Yaml;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
@@ -10,9 +10,6 @@ namespace Microkernel.Manifests;
 /// </summary>
 internal sealed class YamlTreeReader
 {
-    private static readonly SearchValues<char> ControlCharacters = SearchValues.Create(
-        string.Concat(Enumerable.Range(0, ' ').Select(c => (char)c).Where(c => c is not ('\t' or '\n' or '\r'))));
-
     private readonly Parser _parser;
     private readonly ProblemList _problems;
     private readonly string _text;
@@ -35,20 +32,13 @@ internal sealed class YamlTreeReader
                 0, 0, $"The text has {text.Length} characters; at most {ManifestLimits.LengthMax} are read");
         }
 
-        RefuseControlCharacters(text, problems);
-        return new YamlTreeReader(text, problems).ReadDocuments();
-    }
-
-    // The scanner takes NUL for the end of the text: what follows would be dropped silently.
-    private static void RefuseControlCharacters(string text, ProblemList problems)
-    {
-        var at = text.AsSpan().IndexOfAny(ControlCharacters);
-        if (at >= 0)
+        // The scanner takes NUL for the end of the text: what follows would be dropped silently.
+        if (YamlMistakes.FindControlCharacter(text) is { } control)
         {
-            var before = text.AsSpan(0, at);
-            var message = $"Not a text: it has the control character U+{(int)text[at]:X4}";
-            throw problems.Fatal(before.Count('\n') + 1, at - before.LastIndexOf('\n'), message);
+            throw problems.Fatal(control.Line, control.Column, control.Message);
         }
+
+        return new YamlTreeReader(text, problems).ReadDocuments();
     }
 
     private bool MoveNext()
@@ -60,8 +50,7 @@ internal sealed class YamlTreeReader
         catch (YamlException e)
         {
             var message = e.InnerException?.Message ?? e.Message;
-            var isTab = message.Contains(" tab ", StringComparison.Ordinal);
-            if (YamlMistakes.Find(_text, (int)e.Start.Line, isTab) is { } mistake)
+            if (YamlMistakes.Find(_text, (int)e.Start.Line, message) is { } mistake)
             {
                 throw _problems.Fatal(mistake.Line, mistake.Column, mistake.Message, mistake.Expected);
             }

@@ -14,7 +14,7 @@ public static partial class SettingsFile
     /// </summary>
     public static TextReader Open(string path)
     {
-        var text = File.ReadAllText(path).Replace("\r\n", "\n", StringComparison.Ordinal);
+        var text = File.ReadAllText(path).Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
         var entries = Entries(text).ToLookup(entry => entry.Groups["name"].Value);
         return new StringReader(Entry().Replace(
             text, entry => IsOverridden(entry) ? new string('\n', entry.ValueSpan.Count('\n')) : entry.Value));

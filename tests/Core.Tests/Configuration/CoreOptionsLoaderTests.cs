@@ -1,3 +1,4 @@
+using System.Text;
 using Microkernel.Api.Configuration;
 using Microkernel.Core.Configuration;
 
@@ -5,6 +6,8 @@ namespace Microkernel.Core.Tests.Configuration;
 
 public sealed class CoreOptionsLoaderTests : IDisposable
 {
+    private const string Required = "node: a\ncluster: c\ninitial-cluster: a=1@h:1\n";
+
     private readonly string _file = Path.GetTempFileName();
 
     [Fact]
@@ -97,5 +100,61 @@ public sealed class CoreOptionsLoaderTests : IDisposable
         Assert.Contains("MICROKERNEL_NODE", e.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("TRUE", true)]
+    [InlineData("True", true)]
+    [InlineData("FALSE", false)]
+    [InlineData("'true'", true)]
+    public void Load_TruthValue_IsSpeltAsInAManifest(string text, bool value)
+    {
+        var options = Load($"{Required}lock-memory: {text}\ndata-dir-in-memory: {text}");
+
+        Assert.Equal((value, value), (options.Priority.LockMemory, options.DataDirectoryIsInMemory));
+    }
+
+    [Theory]
+    [InlineData($"```yaml\n{Required}```", ":1:1: This line is a Markdown fence")]
+    [InlineData($"{Required}nice:\u00A01\n", ":4:6: This is a no-break space")]
+    [InlineData($"{Required}lock-memory: true\u00A0\n", ":4:18: This is a no-break space")]
+    [InlineData($"{Required}\u200Bnice: 1\n", ":4:1: This is an invisible character")]
+    [InlineData($"{Required}trusted-proxies:\n\t- 10.0.0.1\n", ":5:1: A tab indents this line")]
+    [InlineData($"nice:1\n{Required}", ":1:5: There is no space after the colon")]
+    [InlineData("node:a", ":1:5: There is no space after the colon")]
+    [InlineData("n\0o\0d\0e\0:\0 \0a\0", ":1:2: Not a text")]
+    [InlineData($"{Required}lock_memory: true", "(did you mean lock-memory?)")]
+    public void Load_MistakeOfACopyOrAnEditor_IsNamed(string text, string expected) => Assert.Contains(
+        expected, Assert.Throws<CoreOptionsException>(() => Load(text)).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void Load_NoBreakSpaceInAnOldCodePage_IsNamed() => Assert.Contains(
+        ":4:6: This byte is not UTF-8",
+        Assert.Throws<CoreOptionsException>(() => Load($"{Required}nice:\u00A01\n", Encoding.Latin1)).Message,
+        StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("socket-group: &name ops\nstore-user: !!str", "ops")]
+    [InlineData("socket-group: ops\n---\nsocket-group: other", "ops")]
+    [InlineData("socket-group: ops\u00A0", "ops\u00A0")]
+    [InlineData("socket-group: TRUE", "TRUE")]
+    [InlineData("socket-group: null", "null")]
+    public void Load_WhatReleasedVersionsAccepted_KeepsItsMeaning(string lines, string group) =>
+        Assert.Equal(group, Load(Required + lines).SocketGroup);
+
+    [Theory]
+    [InlineData("utf-8", "\r")]
+    [InlineData("utf-16", "\r\n")]
+    public void Load_WithAByteOrderMarkAndOtherLineEnds_StillOverridesAKeptSetting(string encoding, string end)
+    {
+        var text = $"{Required}{Model.SettingsFile.KeptMark}socket-group: old\nsocket-group: ops\n";
+
+        Assert.Equal("ops", Load(text.ReplaceLineEndings(end), Encoding.GetEncoding(encoding)).SocketGroup);
+    }
+
     public void Dispose() => File.Delete(_file);
+
+    private CoreOptions Load(string text, Encoding? encoding = null)
+    {
+        File.WriteAllText(_file, text, encoding ?? new UTF8Encoding(false));
+        return CoreOptionsLoader.Load(_file, new Dictionary<string, string>(), _ => null);
+    }
 }

@@ -188,6 +188,15 @@ public sealed class DriverSupervisorTests : IAsyncDisposable
     }
 
     [Fact]
+    public void Manifest_WithANoBreakSpace_NamesIt()
+    {
+        Manifest("swap:\u00A0manual");
+        var path = Path.Combine(_folder, "drivers.d", "test.yaml");
+        var error = Assert.Throws<DriverManifestException>(() => DriverManifestReader.Read(path));
+        Assert.StartsWith($"{path}:2:6: This is a no-break space", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Manifest_WithAMistake_NamesFileLineFieldAndWhatWasExpected()
     {
         Manifest("memory-max: lots");

@@ -1,6 +1,5 @@
 using Microkernel.Api.Configuration;
 using Microkernel.Model;
-using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
 namespace Microkernel.Core.Configuration;
@@ -17,7 +16,21 @@ public static class CoreOptionsLoader
     public static CoreOptions Load(
         string? file, IReadOnlyDictionary<string, string> flags, Func<string, string?> environment)
     {
-        var fromFile = file is null ? new Dictionary<string, string>() : ReadFile(file);
+        var yaml = file is null ? null : Open(file);
+        try
+        {
+            return Combine(yaml, flags, environment);
+        }
+        catch (CoreOptionsException) when (yaml?.FindPasteMistake() is { } mistake)
+        {
+            throw new CoreOptionsException(mistake);
+        }
+    }
+
+    private static CoreOptions Combine(
+        YamlFile? file, IReadOnlyDictionary<string, string> flags, Func<string, string?> environment)
+    {
+        var fromFile = file is null ? [] : ValuesOf(file);
         var options = new CoreOptions();
         var unset = new List<CoreSetting>();
         foreach (var setting in CoreSettings.All)
@@ -26,7 +39,7 @@ public static class CoreOptionsLoader
                 flags.TryGetValue(setting.Name, out var flag) ? (flag, $"flag --{setting.Name}")
                 : environment(setting.EnvironmentVariable) is { } variable
                     ? (variable, $"environment variable {setting.EnvironmentVariable}")
-                : (fromFile.GetValueOrDefault(setting.Name), $"file {file}");
+                : (fromFile.GetValueOrDefault(setting.Name), $"file {file?.Path}");
             if (value is null)
             {
                 unset.Add(setting);
@@ -82,7 +95,7 @@ public static class CoreOptionsLoader
             return;
         }
 
-        var values = ReadFile(path);
+        var values = ValuesOf(Open(path));
         var recorded = new CoreOptions();
         foreach (var setting in CoreSettings.All.Where(one => MemberFile.Has(one) && values.ContainsKey(one.Name)))
         {
@@ -120,51 +133,38 @@ public static class CoreOptionsLoader
             ? $"{value[..(value.IndexOf("://", StringComparison.Ordinal) + 3)]}***{value[at..]}"
             : value;
 
-    private static Dictionary<string, string> ReadFile(string file)
+    private static YamlFile Open(string path)
     {
-        var values = new Dictionary<string, string>();
         try
         {
-            using var reader = SettingsFile.Open(file);
-            var yaml = new YamlStream();
-            yaml.Load(reader);
-            if (yaml.Documents.Count == 0)
+            using var reader = SettingsFile.Open(path);
+            return new YamlFile(path, reader.ReadToEnd());
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new CoreOptionsException($"cannot read {path}: {e.Message}");
+        }
+    }
+
+    private static Dictionary<string, string> ValuesOf(YamlFile file)
+    {
+        var values = new Dictionary<string, string>();
+        foreach (var (key, node) in file.Parse(message => new CoreOptionsException(message)).Children)
+        {
+            var name = key.ToString();
+            if (CoreSettings.Find(name) is null)
             {
-                return values;
+                var names = CoreSettings.All.Select(setting => setting.Name).ToList();
+                var hint = NearestName.Find(name, names) is { } near ? $" (did you mean {near}?)" : "";
+                throw new CoreOptionsException(
+                    $"{file.Path}:{key.Start.Line}: unknown setting '{name}'{hint}; known are {string.Join(", ", names)}");
             }
 
-            if (yaml.Documents[0].RootNode is not YamlMappingNode root)
-            {
-                throw new CoreOptionsException($"{file}: expected 'name: value' lines");
-            }
+            values[name] = node is YamlSequenceNode list
+                ? string.Join(' ', list.Children.Select(child => child.ToString()))
+                : node.ToString();
+        }
 
-            foreach (var (key, node) in root.Children)
-            {
-                var name = key.ToString();
-                if (CoreSettings.Find(name) is null)
-                {
-                    throw new CoreOptionsException($"{file}:{key.Start.Line}: unknown setting '{name}'; known are " +
-                        string.Join(", ", CoreSettings.All.Select(setting => setting.Name)));
-                }
-
-                values[name] = node is YamlSequenceNode list
-                    ? string.Join(' ', list.Children.Select(child => child.ToString()))
-                    : node.ToString();
-            }
-        }
-        catch (YamlException e)
-        {
-            throw new CoreOptionsException($"{file}:{e.Start.Line}:{e.Start.Column}: {e.Message}");
-        }
-        catch (Exception e) when (e is InvalidOperationException or ArgumentException or IndexOutOfRangeException)
-        {
-            // YamlDotNet lets these out for some texts that are not well-formed.
-            throw new CoreOptionsException($"{file}: not well-formed YAML: {e.Message}");
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw new CoreOptionsException($"cannot read {file}: {e.Message}");
-        }
         return values;
     }
 

@@ -3,6 +3,7 @@ using System.Net;
 using Microkernel.Api.Configuration;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Model;
+using Microkernel.Model.Yaml;
 using Microkernel.Security.Bootstrap;
 using Microkernel.Store.Backups;
 using Microkernel.Store.External;
@@ -41,8 +42,7 @@ public static class CoreSettings
             (o, v) => o.DataDirectoryIsInMemory = v switch
             {
                 "auto" => null,
-                "true" or "false" => Flag(v),
-                _ => throw new FormatException("expected auto, true or false"),
+                _ => YamlBoolean.Parse(v) ?? throw new FormatException("expected auto, true or false"),
             }),
         new("boot-token-file",
             "File with a token from 'mkctl token create --role boot'. The cluster then supplies node, "
@@ -162,12 +162,8 @@ public static class CoreSettings
 
     private static string AbsolutePathOrNone(string value) => value.Length == 0 ? "" : AbsolutePath(value);
 
-    private static bool Flag(string value) => value switch
-    {
-        "true" => true,
-        "false" => false,
-        _ => throw new FormatException("expected true or false"),
-    };
+    private static bool Flag(string value) =>
+        YamlBoolean.Parse(value) ?? throw new FormatException("expected true or false");
 
     private static int Number(string value, int min, int max) =>
         int.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Google.Protobuf;
 using Microkernel.Core.Configuration;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Restoring;
@@ -14,13 +15,14 @@ internal sealed class AddKeysCommand(Func<ParseResult, SettingSources> settings)
         var sources = settings(parsed);
         var options = sources.Load();
         var needed = new OpenedBackup(file, passphrase: null).NeededKeys(() => options.Pki);
+        using var text = sources.File is null ? TextReader.Null : SettingsFile.Open(sources.File);
         var keys = new BackupKeys
         {
             DataKeys = { needed.ToDictionary(key => key.Id, key => ByteString.CopyFrom(key.Bytes)) },
             Cluster = options.Cluster,
             Node = options.Node,
             Members = { options.InitialCluster.Select(member => $"{member}") },
-            Settings = sources.File is null ? "" : File.ReadAllText(sources.File),
+            Settings = text.ReadToEnd(),
         };
         KeyEnvelope.Append(file, keys, passphrase ?? "");
         return Task.CompletedTask;

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Microkernel.Core.Configuration;
 using Microkernel.Model;
-using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
 namespace Microkernel.Core.Drivers.Supervision;
@@ -35,8 +34,21 @@ internal static partial class DriverManifestReader
             throw new DriverManifestException($"{path}: expected a file name of lower case letters, digits and dashes");
         }
 
+        var file = Open(path);
+        try
+        {
+            return Read(name, path, file.Parse(message => new DriverManifestException(message)));
+        }
+        catch (DriverManifestException) when (file.FindPasteMistake() is { } mistake)
+        {
+            throw new DriverManifestException(mistake);
+        }
+    }
+
+    private static DriverManifest Read(string name, string path, YamlMappingNode root)
+    {
         var manifest = new DriverManifest { Name = name, Program = "" };
-        foreach (var (field, node) in Map(Load(path)))
+        foreach (var (field, node) in Map(root))
         {
             if (!Fields.TryGetValue(field, out var set))
             {
@@ -67,20 +79,11 @@ internal static partial class DriverManifestReader
         return manifest;
     }
 
-    private static YamlMappingNode Load(string path)
+    private static YamlFile Open(string path)
     {
         try
         {
-            using var reader = File.OpenText(path);
-            var yaml = new YamlStream();
-            yaml.Load(reader);
-            return yaml.Documents.Count > 0 && yaml.Documents[0].RootNode is YamlMappingNode root
-                ? root
-                : throw new DriverManifestException($"{path}: expected 'name: value' lines");
-        }
-        catch (YamlException e)
-        {
-            throw new DriverManifestException($"{path}:{e.Start.Line}:{e.Start.Column}: {e.Message}");
+            return new YamlFile(path, File.ReadAllText(path));
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -1,24 +1,38 @@
+using System.Buffers;
 using System.Text.RegularExpressions;
 
-namespace Microkernel.Manifests;
+namespace Microkernel.Model.Yaml;
 
 /// <summary>
-/// Finds the two mistakes that people make most in YAML. The parser notices them later, and says it in terms of its
+/// Finds the mistakes that people make most in YAML. The parser notices them later, and says it in terms of its
 /// grammar.
 /// </summary>
-internal static partial class YamlMistakes
+public static partial class YamlMistakes
 {
+    private static readonly SearchValues<char> ControlCharacters = SearchValues.Create(
+        string.Concat(Enumerable.Range(0, ' ').Select(c => (char)c).Where(c => c is not ('\t' or '\n' or '\r'))));
+
+    /// <summary>Finds the first control character, as in a binary file or in UTF-16; null for none.</summary>
+    public static TextMistake? FindControlCharacter(string text)
+    {
+        var at = text.AsSpan().IndexOfAny(ControlCharacters);
+        var before = text.AsSpan(0, Math.Max(at, 0));
+        return at < 0 ? null : new(
+            before.Count('\n') + 1, at - before.LastIndexOf('\n'),
+            $"Not a text: it has the control character U+{(int)text[at]:X4}", null);
+    }
+
     /// <summary>Finds a mistake around the place where the parser gave up; null where it is another one.</summary>
     /// <param name="text">The whole text.</param>
     /// <param name="line">The line where the parser gave up, from 1.</param>
-    /// <param name="isTab">Whether it complains of a tab.</param>
-    public static (int Line, int Column, string Message, string Expected)? Find(string text, int line, bool isTab)
+    /// <param name="complaint">What the parser said.</param>
+    public static TextMistake? Find(string text, int line, string complaint)
     {
         var lines = text.Split('\n');
-        if (isTab)
+        if (complaint.Contains(" tab ", StringComparison.Ordinal))
         {
             var at = Array.FindIndex(lines, Math.Clamp(line - 1, 0, lines.Length - 1), IsIndentedByTab);
-            return at < 0 ? null : (at + 1, lines[at].IndexOf('\t', StringComparison.Ordinal) + 1,
+            return at < 0 ? null : new(at + 1, lines[at].IndexOf('\t', StringComparison.Ordinal) + 1,
                 "A tab indents this line", "spaces");
         }
 
@@ -28,7 +42,7 @@ internal static partial class YamlMistakes
             if (Key().Match(lines[at]) is { Success: true } key)
             {
                 var colon = key.Groups["name"].Index + key.Groups["name"].Length;
-                return (at + 1, colon + 1, NoBlank, WithBlank(key));
+                return new(at + 1, colon + 1, NoBlank, WithBlank(key));
             }
         }
 
