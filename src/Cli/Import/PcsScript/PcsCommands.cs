@@ -7,7 +7,7 @@ namespace Microkernel.Import.PcsScript;
 /// </summary>
 internal static partial class PcsCommands
 {
-    // The first that fits counts. Where a command has "remove", "delete" is the same.
+    // The first that fits counts. Where a command has "remove", "delete" and "rm" are the same.
     private static readonly (string Words, Action<PcsCall, PcsCib> Run)[] Changing =
     [
         ("resource create", (call, cib) => PcsResources.Create(call, cib, isDevice: false)),
@@ -17,6 +17,15 @@ internal static partial class PcsCommands
         ("stonith level clear", (call, cib) => PcsFencingLevels.Remove(call, cib, hasIndex: false)),
         .. OfResourcesAndDevices("resource"),
         .. OfResourcesAndDevices("stonith"),
+        // The names that early versions of pcs 0.9 had.
+        ("resource add_operation", PcsOperations.Add),
+        ("resource remove_operation", PcsOperations.Remove),
+        ("resource start", (call, cib) => PcsResources.Enable(call, cib, isEnabled: true)),
+        ("resource stop", (call, cib) => PcsResources.Enable(call, cib, isEnabled: false)),
+        ("resource rsc defaults", (call, cib) => PcsSettings.Defaults(call, cib, "rsc_defaults")),
+        ("resource group remove_resource", PcsNesting.Ungroup),
+        ("resource unmaster", PcsNesting.Unclone),
+
         ("resource utilization", (call, cib) => PcsResources.Set(call, cib, "utilization")),
         ("resource manage", (call, cib) => PcsResources.Manage(call, cib, isManaged: true)),
         ("resource unmanage", (call, cib) => PcsResources.Manage(call, cib, isManaged: false)),
@@ -77,7 +86,8 @@ internal static partial class PcsCommands
     {
         foreach (var (words, run) in Changing)
         {
-            if (call.TryTake(words) || call.TryTake(words.Replace("remove", "delete", StringComparison.Ordinal)))
+            if (call.TryTake(words) || call.TryTake(words.Replace("remove", "delete", StringComparison.Ordinal))
+                || call.TryTake(words.Replace("remove", "rm", StringComparison.Ordinal)))
             {
                 run(call, cib);
                 return;
@@ -120,7 +130,7 @@ internal static partial class PcsCommands
             + @"|resource (agents|standards|providers|failcount|relations)|stonith history|cluster (corosync|pcsd-status|report))")]
     private static partial Regex Showing();
 
-    [GeneratedRegex(@"^resource (move|move-with-constraint|ban|clear|relocate)( |$)")]
+    [GeneratedRegex(@"^resource (move|unmove|move-with-constraint|ban|clear|relocate)( |$)")]
     private static partial Regex Moving();
 
     [GeneratedRegex(
