@@ -47,8 +47,22 @@ internal static class DrbdConfImporter
             }
         }
 
+        // A kept agent reads the common section, even if the file of its resource was not imported.
+        var kept = context.Disks.Where(disk => disk.Value.KeptAgent is not null).ToList();
+        foreach (var (name, disk) in kept.Where(disk => !seen.ContainsKey(disk.Key)))
+        {
+            DrbdHandlers.ReportKept(commons, name, disk, context);
+        }
+
         foreach (var common in commons)
         {
+            if (kept.Count > 0 && seen.Keys.All(name => context.Disks[name].KeptAgent is not null))
+            {
+                common.TakeWhole();
+                context.Say(Mapped, common, $"{kept[0].Value.KeptAgent} reads the file on each node: it stays there");
+                continue;
+            }
+
             context.Say(
                 seen.Count > 0 ? Mapped : NoCounterpart,
                 common,

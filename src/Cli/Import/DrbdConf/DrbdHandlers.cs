@@ -1,3 +1,5 @@
+using Microkernel.Import.Sources;
+
 namespace Microkernel.Import.DrbdConf;
 
 /// <summary>Handlers that other cluster managers brought along.</summary>
@@ -21,6 +23,20 @@ internal static class DrbdHandlers
     /// </summary>
     private const string FencePeer = "exec </dev/null >/dev/kmsg 2>&1; /usr/lib/microkernel/drbd-fence-peer";
 
+    /// <summary>Reports the handlers in sections that a kept agent still reads, where they cannot stay.</summary>
+    public static void ReportKept(
+        IEnumerable<SourceElement> sections, string disk, NativeResource resource, ImportContext context)
+    {
+        foreach (var handler in sections.SelectMany(s => s.Children).Where(c => c.Name == "handlers")
+            .SelectMany(h => h.Attributes))
+        {
+            if (InKeptFile(handler.Name, handler.Value, disk, resource.Name) is { } instead)
+            {
+                context.Say(ImportSeverity.ChangedMeaning, handler, instead, resource.Draft);
+            }
+        }
+    }
+
     /// <summary>
     /// Returns what has to take the place of a handler in a file that stays in use; null where it can stay.
     /// </summary>
@@ -28,7 +44,7 @@ internal static class DrbdHandlers
     /// <param name="command">What it runs.</param>
     /// <param name="disk">The resource's name in the file.</param>
     /// <param name="resource">Its name in the cluster.</param>
-    public static string? InKeptFile(string name, string command, string disk, string resource)
+    private static string? InKeptFile(string name, string command, string disk, string resource)
     {
         if (WhyNot(command) is null || command.Contains("notify-", StringComparison.Ordinal))
         {

@@ -70,16 +70,7 @@ internal sealed class DrbdResourceImport(
 
     private void Keep(string agent)
     {
-        foreach (var handler in commons.Prepend(section).SelectMany(s => s.Children).Where(c => c.Name == "handlers")
-            .SelectMany(h => h.Attributes))
-        {
-            if (DrbdHandlers.InKeptFile(
-                handler.Name, handler.Value, section.Label, _resource.Draft.Object.Name()) is { } instead)
-            {
-                context.Say(ChangedMeaning, handler, instead, _resource.Draft);
-            }
-        }
-
+        DrbdHandlers.ReportKept(commons.Prepend(section), section.Label, _resource, context);
         section.TakeWhole();
         context.Say(
             Mapped,
