@@ -106,6 +106,10 @@ internal sealed class ImportContext
         return Add(new V1.Object { Cluster = new ClusterSpec() }, Names.Claim(kind!, Defaults.ClusterName), from);
     }
 
+    /// <summary>Returns the group that a resource is a member of; null for none.</summary>
+    public ObjectDraft? GroupOf(ObjectDraft resource) =>
+        _drafts.Find(draft => draft.Object.Group?.Members.Contains(resource.Object.Name()) ?? false);
+
     /// <summary>Takes an object out again that turned out to be another's.</summary>
     public void Remove(ObjectDraft draft) => _drafts.Remove(draft);
 

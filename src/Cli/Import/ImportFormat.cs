@@ -75,6 +75,9 @@ public enum ImportFormat
     /// <summary>keepalived.conf(5).</summary>
     Keepalived = 33,
 
+    /// <summary>ietd.conf(5) of the iSCSI Enterprise Target, and the access lists beside it.</summary>
+    IetdConf = 34,
+
     /// <summary>Several files, of one format or many.</summary>
     Several = 99,
 }

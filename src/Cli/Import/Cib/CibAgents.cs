@@ -14,9 +14,6 @@ internal static class CibAgents
         ["ocf:pacemaker:pingd"] = "ocf:pacemaker:ping replaces it, with the same parameters",
         ["ocf:heartbeat:drbd"] =
             "ocf:linbit:drbd from drbd-utils replaces it, and drbd:resource is Microkernel's own agent",
-        ["ocf:lsb:iscsitarget"] = "iscsi:target is the project's own",
-        ["lsb:iscsitarget"] =
-            "the iSCSI Enterprise Target is gone from Debian; iscsi:target exports the disk by LIO or tgt",
         ["ocf:heartbeat:SysInfo"] = "ocf:pacemaker:SysInfo does its work today",
     };
 

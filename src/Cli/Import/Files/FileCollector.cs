@@ -15,7 +15,7 @@ internal static class FileCollector
         "etc", "usr", "var", "lib", "cluster", "corosync", "openais", "ais", "drbd", "drbd.d", "network-scripts",
         "sysconfig", "network", "multipath", "iscsi", "tgt", "conf.d", "pacemaker", "heartbeat", "ha.d", "cib", "crm",
         "nodes", "ifaces", "send_targets", "static", "pengine", "resource.d", "rc.d", "netplan", "interfaces.d",
-        "target",
+        "target", "iet",
         "rtslib-fb-target", "xen", "vm", "auto", "scripts", "libvirt", "qemu", "networks", "autostart", "booth", "sbd",
         "lvm",
         "udev", "rules.d", "cron.d", "default", "init.d", "systemd", "system",
@@ -27,6 +27,7 @@ internal static class FileCollector
         IEnumerable<string> paths)
     {
         var files = new List<ImportInput>();
+        var included = new List<ImportInput>();
         var notes = new List<ImportEntry>();
         foreach (var path in paths)
         {
@@ -37,14 +38,15 @@ internal static class FileCollector
             else
             {
                 files.Add(Read(path, Path.GetFileName(path), null, isNamed: true));
-                files.AddRange(IncludedFiles.Of(path, files[^1].Content).Select(
+                included.AddRange(IncludedFiles.Of(path, files[^1].Content).Select(
                     f => Read(
                         f, Path.GetRelativePath(Path.GetDirectoryName(path) is { Length: > 0 } here ? here : ".", f),
                         null, isNamed: false)));
             }
         }
 
-        return (files, notes);
+        // A file that another includes may have been named as well.
+        return ([.. files.Concat(included).DistinctBy(file => Path.GetFullPath(file.Path))], notes);
     }
 
     private static void Walk(

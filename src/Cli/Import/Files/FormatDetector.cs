@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Microkernel.Import.Iscsi.Iet;
 using Microkernel.Import.Sources;
 
 namespace Microkernel.Import.Files;
@@ -20,6 +21,7 @@ internal static partial class FormatDetector
         (ImportFormat.Hosts, HostsPattern()),
         (ImportFormat.Keepalived, KeepalivedPattern()),
         (ImportFormat.TgtTargets, TgtPattern()),
+        (ImportFormat.IetdConf, IetPattern()),
         (ImportFormat.CorosyncConf, CorosyncPattern()),
         (ImportFormat.DrbdConf, DrbdPattern()),
         (ImportFormat.MultipathConf, MultipathPattern()),
@@ -41,11 +43,14 @@ internal static partial class FormatDetector
     {
         ["haresources"] = ImportFormat.Haresources,
         ["ha.cf"] = ImportFormat.HaCf,
+        [IetImporter.FileName] = ImportFormat.IetdConf,
     };
 
     /// <summary>Returns the format of a file, by its name where that says it, else by what is in it.</summary>
     public static ImportFormat Detect(ReadOnlyMemory<byte> content, string name) =>
-        Names.TryGetValue(Path.GetFileName(name), out var format) && !SaysNothing(content)
+        // An access list has a meaning even when it is empty.
+        IetAccess.FileNames.Contains(Path.GetFileName(name)) ? ImportFormat.IetdConf
+        : Names.TryGetValue(Path.GetFileName(name), out var format) && !SaysNothing(content)
             && XmlTreeReader.RootName(content) is null ? format : Detect(content);
 
     /// <summary>Returns the format; Unknown when it is none of those that are known.</summary>
@@ -145,6 +150,11 @@ internal static partial class FormatDetector
 
     [GeneratedRegex(@"^(<target\s|default-driver\s|ignore-errors\s|control-port\s|include\s+/?[\w/.*-]+$)")]
     private static partial Regex TgtPattern();
+
+    [GeneratedRegex(
+        @"^(Target\s+(iqn|eui)\.|(IncomingUser|OutgoingUser|iSNSServer|iSNSAccessControl)(\s|$))",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex IetPattern();
 
     [GeneratedRegex(
         @"^((totem|logging|quorum|nodelist|amf|aisexec|service|event|uidgid|system)\s*\{|compatibility\s*:\s*\w+)$")]

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using Microkernel.Import.Iscsi.Iet;
 
 namespace Microkernel.Import.Files;
 
@@ -15,6 +16,12 @@ internal static partial class IncludedFiles
     {
         var here = Path.GetDirectoryName(Path.GetFullPath(path))!;
         var found = new List<string>();
+        if (Path.GetFileName(path) == IetImporter.FileName)
+        {
+            // Without its access lists, a target would admit everybody.
+            found.AddRange(IetAccess.FileNames.Select(name => Path.Combine(here, name)).Where(File.Exists));
+        }
+
         foreach (Match include in Include()
             .Matches(Encoding.UTF8.GetString(content.Span[..Math.Min(content.Length, 1 << 20)])))
         {

@@ -11,6 +11,7 @@ using Microkernel.Import.HeartbeatConf;
 using Microkernel.Import.HostNetworks;
 using Microkernel.Import.Ifcfg;
 using Microkernel.Import.Iscsi;
+using Microkernel.Import.Iscsi.Iet;
 using Microkernel.Import.Keepalived;
 using Microkernel.Import.MultipathConf;
 using Microkernel.Import.PcsConfig;
@@ -52,7 +53,7 @@ internal static class SourceFormats
         },
         new SourceFormat(ImportFormat.HaCf)
         {
-            Title = "ha.cf of Heartbeat (keepalive, deadtime ...)",
+            Title = "ha.cf of Heartbeat",
             Read = HaCfImporter.Read,
             Import = HaCfImporter.Import,
             IsEachHostsOwn = true,
@@ -174,6 +175,14 @@ internal static class SourceFormats
             Read = TargetsConfImporter.Read,
             Import = TargetsConfImporter.Import,
             AttributeLoss = (_, _) => "a setting of tgt's daemon or scripts on each host",
+            IsEachHostsOwn = true,
+        },
+        new SourceFormat(ImportFormat.IetdConf)
+        {
+            Title = "ietd.conf (Target IQN)",
+            Read = IetReader.Read,
+            Import = IetImporter.Import,
+            AttributeLoss = IetImporter.LossOf,
             IsEachHostsOwn = true,
         },
         new SourceFormat(ImportFormat.IscsidConf)

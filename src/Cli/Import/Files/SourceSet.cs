@@ -1,5 +1,7 @@
 using System.Globalization;
 using Microkernel.Import.DrbdConf;
+using Microkernel.Import.HeartbeatConf;
+using Microkernel.Import.Iscsi.Iet;
 using Microkernel.Import.Sources;
 using Microkernel.Import.TieBreakers;
 using static Microkernel.Import.ImportSeverity;
@@ -16,6 +18,7 @@ internal static class SourceSet
         var context = new ImportContext(options);
         var fencing = new FencingLoss();
         var roots = new Dictionary<ImportFormat, List<SourceElement>>();
+        var others = new List<ImportInput>();
         foreach (var note in notes.Concat(unpacked))
         {
             context.Say(note);
@@ -25,7 +28,7 @@ internal static class SourceSet
         {
             var file = new SourceFile(input.Path, input.ShortName, input.Host);
             context.Enter(file);
-            if (Read(input, file, fencing, context) is var (format, root))
+            if (Read(input, file, fencing, others, context) is var (format, root))
             {
                 root.File = file;
                 roots.TryAdd(format, []);
@@ -54,6 +57,9 @@ internal static class SourceSet
             }
         }
 
+        IetService.ReportKept(context);
+        HeartbeatScripts.Locate(roots.GetValueOrDefault(ImportFormat.Haresources) ?? [], others, context);
+        OtherFiles.Report(others, context);
         context.Restrictions.ForEach(only => only.Resource.BanOthers(only.Nodes));
         AutoPromotion.TieUsers(context);
         TargetOrder.Report(context);
@@ -92,7 +98,7 @@ internal static class SourceSet
     }
 
     private static (ImportFormat Format, SourceElement Root)? Read(
-        ImportInput input, SourceFile file, FencingLoss fencing, ImportContext context)
+        ImportInput input, SourceFile file, FencingLoss fencing, List<ImportInput> others, ImportContext context)
     {
         if (input.Content.Length > ImportOptions.LengthMax)
         {
@@ -107,22 +113,7 @@ internal static class SourceSet
             ? context.Options.Format : FormatDetector.Detect(content, file.Name);
         if (!SourceFormats.Has(format))
         {
-            var nothing = !input.IsNamed && FormatDetector.SaysNothing(content);
-            context.Say(
-                input.IsNamed ? Error : NoCounterpart,
-                file,
-                1,
-                1,
-                string.Empty,
-                nothing ? "there is nothing in it"
-                    : NeighbourFiles.AdviceOn(content)
-                    ?? $"The format is not known{(input.IsNamed ? string.Empty : ", nothing of it is imported")};"
-                    + $" known are: {SourceFormats.Titles}");
-            if (!input.IsNamed)
-            {
-                OldCommands.Report(content, file, context);
-            }
-
+            others.Add(input with { Content = content });
             return null;
         }
 

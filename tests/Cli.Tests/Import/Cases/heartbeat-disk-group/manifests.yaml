@@ -72,9 +72,9 @@ spec:
     nic: bond1
 ---
 # From cluster.crm:3: primitive cache-export
-# cluster.crm:3: primitive cache-export: lsb:iscsitarget is kept, but Debian no longer ships it: the iSCSI
-#   Enterprise Target is gone from Debian; iscsi:target exports the disk by LIO or tgt (--resource-agent
-#   lsb:iscsitarget=NEW)
+# cluster.crm:3: primitive cache-export: lsb:iscsitarget is kept, but Debian no longer ships the iSCSI
+#   Enterprise Target: import ietd.conf and initiators.allow too, and iscsi:target replaces it (or
+#   --resource-agent lsb:iscsitarget=NEW)
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
