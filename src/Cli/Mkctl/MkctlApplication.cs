@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Help;
 using Microkernel.Cli.History;
 using Microkernel.Cli.Terminals;
 using Microkernel.Security.Tls;

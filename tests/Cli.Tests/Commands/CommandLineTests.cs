@@ -61,24 +61,14 @@ public class CommandLineTests
     }
 
     [Theory]
-    [InlineData]
-    [InlineData("driver")]
-    public async Task CommandLine_WithoutCommand_ShowsHelp(params string[] arguments)
+    [InlineData("^Usage: mkctl COMMAND")]
+    [InlineData("\nCommands:\n", "driver")]
+    public async Task CommandLine_WithoutCommand_ShowsHelp(string help, params string[] arguments)
     {
         var run = await CommandRun.StartAsync(arguments);
 
         Assert.Equal((ExitCodes.Usage, ""), (run.ExitCode, run.Output));
-        Assert.Matches("\nCommands.*:\n", run.Error);
-    }
-
-    [Fact]
-    public async Task Help_ListsEachCommandOnceUnderAHeading()
-    {
-        var lines = (await CommandRun.StartAsync("--help")).Output.Split("\nCommands to ", 2)[1].Split('\n');
-
-        Assert.Equal(
-            Root().Subcommands.Where(command => !command.Hidden).Select(command => command.Name).Order(),
-            lines.Where(line => line is [' ', ' ', not ' ', ..]).Select(line => line.Split(' ')[2]).Order());
+        Assert.Matches(help, run.Error);
     }
 
     private static RootCommand Root() => CommandTree.Create(new CommandEnvironment(

@@ -13,6 +13,8 @@ public class ThinProgramTests
     [InlineData("node upgrade", false)]
     [InlineData("complete -- sta", false)]
     [InlineData("status --help", false)]
+    [InlineData("help status", false)]
+    [InlineData("help --all", false)]
     [InlineData("--version", false)]
     [InlineData("--read-manifests", false)]
     [InlineData("node", false)]

@@ -10,6 +10,7 @@ using Microkernel.Cli.Commands.Postgres;
 using Microkernel.Cli.Commands.Rebalancing;
 using Microkernel.Cli.Commands.Security;
 using Microkernel.Cli.Commands.Volumes;
+using Microkernel.Cli.Help;
 using Microkernel.Cli.Jobs;
 
 namespace Microkernel.Cli.CommandLine;

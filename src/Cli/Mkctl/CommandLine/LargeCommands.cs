@@ -8,6 +8,7 @@ using Microkernel.Cli.Commands.Migrate;
 using Microkernel.Cli.Commands.Security;
 using Microkernel.Cli.Completion;
 using Microkernel.Cli.Explain;
+using Microkernel.Cli.Help;
 
 namespace Microkernel.Cli.CommandLine;
 
@@ -51,6 +52,7 @@ internal static class LargeCommands
         });
         root.Add(new DoctorCommand(environment));
         root.Add(new ReportCommand(environment));
+        root.Add(new HelpCommand(environment));
         root.Add(new CompletionCommand(environment));
         root.Add(new CompleteCommand(environment));
         root.Add(MigrateStatusCommand.CreateAll(environment));

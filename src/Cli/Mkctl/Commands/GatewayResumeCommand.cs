@@ -28,6 +28,7 @@ internal sealed class GatewayResumeCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
+        ("mkctl gateway resume patroni-store", "For a database, this is refused, and names the last leader."),
         ("mkctl gateway resume patroni-store --leader vapp2", "vapp2 was the last primary."),
     ];
 

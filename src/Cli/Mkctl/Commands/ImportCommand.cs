@@ -19,7 +19,7 @@ internal sealed class ImportCommand : ClusterCommand
         Description =
             "Files or directories of one cluster, or - for standard input. A subdirectory named after a host holds "
             + "that host's files. Formats are detected automatically: cluster.conf, corosync.conf, openais.conf, CIB "
-            + "XML, crm shell, pcs config, ha.cf, haresources, drbd.conf, multipath.conf, targets.conf, "
+            + "XML, crm shell, pcs config, ha.cf, haresources, drbd.conf, multipath.conf, targets.conf, ietd.conf, "
             + "keepalived.conf, variables of Ansible's role ha_cluster, saveconfig.json, iscsid.conf, ifcfg-*, "
             + "netplan, interfaces, Xen and libvirt guests, pe-input-N.bz2 and crm_report archives.",
         Arity = ArgumentArity.OneOrMore,

@@ -20,7 +20,7 @@ public class MeaningTests
     [InlineData("resource stop ip", "Did you mean 'mkctl disable'?")]
     [InlineData("resource move ip b", "Did you mean 'mkctl move'?")]
     [InlineData("node standby a", "Did you mean 'mkctl standby'?")]
-    [InlineData("help status", "add --help to a command")]
+    [InlineData("node help", "add --help to a command")]
     [InlineData("node stop a", "Did you mean 'mkctl node down'?")]
     [InlineData("delete ip", "such as resource/ip")]
     [InlineData("delete resource/ip web", "expected KIND/NAME")]

@@ -1,13 +1,13 @@
 using System.Text.RegularExpressions;
 
-namespace Microkernel.Cli.CommandLine;
+namespace Microkernel.Cli.Help;
 
-/// <summary>The headings under which <c>mkctl --help</c> lists the commands.</summary>
+/// <summary>The headings under which <c>mkctl help --all</c> lists the commands.</summary>
 internal static partial class CommandGroups
 {
-    private static readonly (string Purpose, string Commands)[] Groups =
+    public static IReadOnlyList<(string Purpose, string Commands)> All { get; } =
     [
-        ("see the state", "status get incidents events why plan version"),
+        ("see the state", "status why events get incidents plan version"),
         ("change the configuration", "create set edit apply delete rename label diff explain"),
         ("operate resources",
             "move rebalance restart enable disable ban unban cleanup refresh manage unmanage cancel job"),
@@ -18,7 +18,7 @@ internal static partial class CommandGroups
         ("set up and recover a cluster", "init join leave backup backups restore resume recover"),
         ("control access", "token cert secret audit"),
         ("migrate from another cluster manager", "import migrate export"),
-        ("configure mkctl", "context completion"),
+        ("use mkctl", "help context completion"),
     ];
 
     /// <summary>Sorts the list that ends a help text. System.CommandLine can lay it out, but has no headings.</summary>
@@ -27,7 +27,7 @@ internal static partial class CommandGroups
         var parts = help.Split("Commands:\n");
         var entries = Entry().Matches(parts[1]).ToDictionary(entry => entry.Groups[1].Value, entry => entry.Value);
         return parts[0] + string.Concat(
-            from each in Groups
+            from each in All
             let listed = each.Commands.Split(' ').Select(command => entries[command])
             select $"Commands to {each.Purpose}:\n{string.Concat(listed)}\n");
     }
