@@ -70,7 +70,9 @@ internal static class RpcFailures
     }
 
     /// <summary>Returns the failure for servers none of which took the call.</summary>
-    public static CommandFailure Unreachable(IReadOnlyList<PassedOverException> refusals)
+    /// <param name="refusals">Why each did not.</param>
+    /// <param name="root">The root directory of this host.</param>
+    public static CommandFailure Unreachable(IReadOnlyList<PassedOverException> refusals, string root = "/")
     {
         string[] reasons = [.. refusals.Select(refusal => refusal.Message)];
         if (refusals.Any(refusal => refusal.Why == PassedOver.NoLeader))
@@ -82,6 +84,11 @@ internal static class RpcFailures
         }
 
         var isLocal = refusals.All(r => r.Server == ServerAddress.Default);
+        if (isLocal && NoCluster.IsOn(root))
+        {
+            return NoCluster.Failure;
+        }
+
         return new CommandFailure(
             ExitCodes.Unreachable,
             refusals.Count == 1 ? "The server cannot be reached." : "None of the servers can be reached.",
