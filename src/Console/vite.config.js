@@ -40,7 +40,7 @@ export default defineConfig({
   plugins: [compress, licences],
   // `npm run dev` works against the cluster of `make up`.
   server: {
-    fs: { allow: [".", "../../docs/operator-guide"] },
+    fs: { allow: [".", "../Shared/Runbooks"] },
     proxy: { "^/(microkernel|etcdserverpb)\\.": { target: process.env.CONSOLE_CORE ?? "https://127.0.0.1:17401", secure: false } },
   },
 });

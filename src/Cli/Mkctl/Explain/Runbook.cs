@@ -5,7 +5,9 @@ using Microkernel.Model;
 
 namespace Microkernel.Cli.Explain;
 
-/// <summary>The manual's entry for a problem code. It is compiled in, so it needs neither files nor a core.</summary>
+/// <summary>
+/// What to do about a problem code. src/Shared/Runbooks is compiled in, so it needs neither files nor a core.
+/// </summary>
 /// <param name="Code">The problem code.</param>
 /// <param name="Markdown">The text below its heading.</param>
 internal sealed partial record Runbook(string Code, string Markdown)
@@ -23,7 +25,7 @@ internal sealed partial record Runbook(string Code, string Markdown)
         ? text
         : ReadAll().Find(one => one.Code.Equals($"MK-{text}", StringComparison.OrdinalIgnoreCase))?.Code;
 
-    /// <exception cref="CommandFailure">The manual has no such code.</exception>
+    /// <exception cref="CommandFailure">There is no such code.</exception>
     public static Runbook Find(string code)
     {
         var all = ReadAll();
@@ -42,11 +44,17 @@ internal sealed partial record Runbook(string Code, string Markdown)
     public IEnumerable<string> Lines(int width) => Comment().Replace(Markdown, "").Split("\n\n")
         .SelectMany(block => LinesOf(block, width).Prepend(""));
 
-    private static List<Runbook> ReadAll()
+    private static List<Runbook> ReadAll() =>
+    [
+        .. typeof(Runbook).Assembly.GetManifestResourceNames()
+            .Where(name => name.StartsWith("runbooks/", StringComparison.Ordinal)).SelectMany(Read),
+    ];
+
+    private static IEnumerable<Runbook> Read(string resource)
     {
-        using var page = new StreamReader(typeof(Runbook).Assembly.GetManifestResourceStream("runbooks.md")!);
+        using var page = new StreamReader(typeof(Runbook).Assembly.GetManifestResourceStream(resource)!);
         var entries = Entry().Matches(page.ReadToEnd());
-        return [.. entries.Select(entry => new Runbook(entry.Groups[1].Value, entry.Groups[2].Value.Trim()))];
+        return entries.Select(entry => new Runbook(entry.Groups[1].Value, entry.Groups[2].Value.Trim()));
     }
 
     private static IEnumerable<string> LinesOf(string block, int width)

@@ -1,11 +1,17 @@
-import manual from "../../../../docs/operator-guide/runbooks.md?raw";
 import { Missing } from "../app/Missing";
 import { PageHeading, Panel } from "../components/Page";
 import { Markdown } from "./Markdown";
 
-/** The manual's entry of each problem code. It is part of the page, so it can be read while no node answers. */
+const sources = import.meta.glob<string>("../../../Shared/Runbooks/*.md", {
+  query: "?raw",
+  import: "default",
+  eager: true,
+});
+const sections = Object.values(sources).flatMap((source) => source.split(/^###? /m));
+
+/** The run-book of each problem code. It is part of the page, so it can be read while no node answers. */
 export const runbooks: ReadonlyMap<string, string> = new Map(
-  manual.split(/^###? /m).flatMap((section) => {
+  sections.flatMap((section) => {
     const [, code, text] = /^(MK-\S+)\n(.*)/s.exec(section) ?? [];
     return code && text ? [[code, text.trim()] as const] : [];
   }),

@@ -1,4 +1,4 @@
-// What a button can do about problems. The rest of the catalogue (docs/operator-guide/runbooks.md) is for hands.
+// What a button can do about problems. The rest of the catalogue (src/Shared/Runbooks) is for hands.
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { Advice, type Problem } from "../../generated/microkernel/v1/status_pb.js";
 import { operations } from "../api/clients";
