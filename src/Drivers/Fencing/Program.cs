@@ -27,7 +27,10 @@ public static class Program
         var passedVariables = new Option<string[]>("--pass-env")
         {
             Description =
-                "Environment variable to pass on to fence agents, such as https_proxy. May be given several times.",
+                "Environment variable to pass on to fence agents, such as https_proxy or AWS_PROFILE. May be given "
+                + "several times. On each node, set the variable in /etc/default/microkernel-driver-fencing, add a "
+                + "line such as 'OPTIONS=\"--pass-env https_proxy\"', and restart the service. The value is masked in "
+                + "what agents print. STONITH plugins and resource agents do not get it.",
             HelpName = "NAME",
             DefaultValueFactory = _ => [],
         };

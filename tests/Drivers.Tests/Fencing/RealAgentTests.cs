@@ -54,6 +54,16 @@ public sealed class RealAgentTests : IDisposable
     }
 
     [Fact]
+    public async Task Describe_AgentWithAKnownTrap_AddsTheAdviceToItsOwnWords()
+    {
+        await using var driver = await FencingDriver.StartAsync("/usr/sbin");
+
+        var agent = await DescribeAsync(driver, "fence:fence_vmware_rest");
+
+        Assert.Matches("(?s)^fence_vmware_rest is .*\n\nIt switches the first machine with", agent.Description);
+    }
+
+    [Fact]
     public async Task Dummy_OffStatusOnReboot_FollowsTheDevice()
     {
         await using var driver = await FencingDriver.StartAsync(AgentFolder());

@@ -131,6 +131,11 @@ internal sealed class FenceProgram(
 
         var agent = AgentMetadata.Parse(name, result.StandardOutput);
         agent.Traits = FenceAgentTraits.Of(name);
+        if (AgentAdvice.On(name) is { } advice)
+        {
+            agent.Description = $"{agent.Description}\n\n{advice}".TrimStart();
+        }
+
         return agent;
     }
 }

@@ -1,6 +1,7 @@
 namespace Microkernel.Drivers.Fencing.Agents;
 
 /// <summary>What agents do that their metadata do not say, as read in fence-agents 4.12 and later.</summary>
+/// <remarks>docs/generate puts the remarks on its methods into the manual.</remarks>
 internal static class KnownAgents
 {
     /// <summary>
@@ -29,6 +30,7 @@ internal static class KnownAgents
     /// <summary>
     /// Whether it takes nothing away from the node. Those for OpenStack only tell Nova that the host is down.
     /// </summary>
+    /// <remarks>It switches nothing off. Put a power device into the same level.</remarks>
     public static bool IsAdvisory(string program) =>
         program.StartsWith("fence_heuristics_", StringComparison.Ordinal)
         || program is "fence_compute" or "fence_evacuate";
@@ -37,6 +39,10 @@ internal static class KnownAgents
     /// Whether it says "off" for every answer that it does not understand, as SNMP's "no such instance" for a wrong
     /// port, or a shell's "virsh: command not found".
     /// </summary>
+    /// <remarks>
+    /// It also reports "off" for a wrong port. If it says that a node was already off, the cluster believes that only
+    /// if the device lists the port, so spell the port as the agent's <c>-o list</c> prints it.
+    /// </remarks>
     public static bool ReadsUnknownAsOff(string program) => program is "fence_apc_snmp" or "fence_tripplite_snmp"
         or "fence_cisco_mds" or "fence_emerson" or "fence_ibmblade" or "fence_ifmib" or "fence_intelmodular"
         or "fence_ipdu"
