@@ -12,9 +12,10 @@ internal static class TargetCatalogue
         Summary = "Exports disks by iSCSI.",
         Description = """
             The target listens only when it is whole, and stops listening before anything else of it goes: an
-            initiator that is logged in stalls while the target moves to another node, and continues there. For that give
-            it an address that moves with it (a group with ocf:heartbeat:IPaddr2 before it), and the same disk on each
-            node. Persistent reservations do not move with the target.
+            initiator that is logged in stalls while the target moves to another node, and continues there. For that,
+            give it the same disk on each node, and an address that moves with it. Put ocf:heartbeat:IPaddr2 after it in
+            a group, so that the address starts last and stops first. Persistent reservations do not move with the
+            target.
             """.ReplaceLineEndings(" ").Trim(),
         Traits = new AgentTraits
         {
