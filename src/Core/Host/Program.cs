@@ -18,7 +18,9 @@ var check = new Option<bool>("--" + CoreProgram.CheckOption)
 };
 var root = new RootCommand(
     "The core of a Microkernel cluster node. Each setting can be given in the file, in the "
-    + "environment or as a flag. Flags override the environment, which overrides the file.") { file, check };
+    + "environment or as a flag. Flags override the environment, which overrides the file. Paths must be absolute. "
+    + "To apply a change, run 'microkerneld --config FILE --check' and restart the core, one node at a time; "
+    + "resources keep running.") { file, check };
 var flags = new Dictionary<CoreSetting, Option<string?>>();
 foreach (var setting in CoreSettings.All)
 {

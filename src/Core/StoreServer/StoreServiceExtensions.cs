@@ -13,6 +13,7 @@ namespace Microkernel.StoreServer;
 /// <summary>Registers the store.</summary>
 public static class StoreServiceExtensions
 {
+    // Limit: Streams on one connection.
     private const int StreamsPerConnectionMax = 10_000;
 
     /// <summary>

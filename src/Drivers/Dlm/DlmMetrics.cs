@@ -10,6 +10,7 @@ internal sealed class DlmMetrics : IDisposable
 
     public DlmMetrics(DlmDaemon daemon)
     {
+        // Labels: lockspace.
         _meter.CreateObservableGauge("microkernel_dlm_lockspace_members",
             () => daemon.Shared.Select(shared => new Measurement<int>(
                 shared.Value.Count, new KeyValuePair<string, object?>("lockspace", shared.Key))),

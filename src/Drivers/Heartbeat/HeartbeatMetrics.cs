@@ -38,6 +38,7 @@ internal sealed class HeartbeatMetrics : IDisposable
             "microkernel_heartbeat_datagrams_received_total", () => _received, null, "Datagrams received.");
         _meter.CreateObservableCounter(
             "microkernel_heartbeat_received_bytes_total", () => _receivedBytes, "By", "UDP payload received.");
+        // Labels: reason.
         _dropped = _meter.CreateCounter<long>(
             "microkernel_heartbeat_datagrams_dropped_total", null, "Datagrams received and dropped, by reason.");
         _lateness = _meter.CreateHistogram<double>(

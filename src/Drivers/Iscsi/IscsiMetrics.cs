@@ -9,11 +9,13 @@ internal static class IscsiMetrics
 {
     private static readonly Meter Meter = new("Microkernel.Drivers.Iscsi");
 
+    // Labels: target.
     public static void Observe(TargetAgent targets) => Meter.CreateObservableGauge(
         "microkernel_iscsi_target_up",
         () => targets.Targets.Select(target => Measurement(target.IsUp, ("target", target.Iqn))),
         description: "1 while the target is as declared, 0 while something of it is missing.");
 
+    // Labels: target, portal.
     public static void Observe(SessionAgent sessions) => Meter.CreateObservableGauge(
         "microkernel_iscsi_session_up",
         () => sessions.Logins.SelectMany(login => login.Spec.Portals.Select(portal => Measurement(

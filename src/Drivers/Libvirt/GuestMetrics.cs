@@ -14,18 +14,26 @@ internal sealed class GuestMetrics(Func<IEnumerable<GuestSpec>> running, BackupR
 
     public void Observe()
     {
+        // Labels: guest.
         Gauge("microkernel_guest_memory_bytes", "Memory of the guest.", (_, qemu) => (long)qemu.MemoryMiB << 20);
+        // Labels: guest.
         Gauge("microkernel_guest_vcpus", "Virtual CPUs of the guest.", (_, qemu) => qemu.Cpus);
+        // Labels: guest.
         Gauge("microkernel_guest_last_backup_timestamp_seconds", "Time of the guest's newest scheduled backup.",
             (guest, _) => backups.NewestOf(guest.Name)?.ToUnixTimeSeconds());
+        // Labels: guest.
         Counter("microkernel_guest_cpu_seconds_total", "CPU time of the guest's process on the node.",
             (_, qemu) => SumOf($"/proc/{qemu.Id}/stat", 13, 14) / TicksPerSecond);
+        // Labels: guest.
         Counter("microkernel_guest_disk_read_bytes_total", "Read from the guest's disks on the node.",
             (guest, _) => guest.Disks.Sum(disk => SumOf($"{VolumeHooks.SysfsOf(disk)}/stat", 2)) * SectorBytes);
+        // Labels: guest.
         Counter("microkernel_guest_disk_written_bytes_total", "Written to the guest's disks on the node.",
             (guest, _) => guest.Disks.Sum(disk => SumOf($"{VolumeHooks.SysfsOf(disk)}/stat", 6)) * SectorBytes);
+        // Labels: guest.
         Counter("microkernel_guest_network_received_bytes_total", "Received by the guest's network cards.",
             (_, qemu) => TapsOf(qemu).Sum(tap => SumOf($"/sys/class/net/{tap}/statistics/tx_bytes", 0)));
+        // Labels: guest.
         Counter("microkernel_guest_network_sent_bytes_total", "Sent by the guest's network cards.",
             (_, qemu) => TapsOf(qemu).Sum(tap => SumOf($"/sys/class/net/{tap}/statistics/rx_bytes", 0)));
     }

@@ -11,13 +11,18 @@ internal static class MdMetrics
 
     public static void Observe(ArrayAgent agent)
     {
-        Gauge("microkernel_md_leg_state", "1 for the state that the leg of a node is in.",
+        // Labels: resource, leg, state.
+        Gauge("microkernel_md_leg_state",
+            "1 for the state that the leg of a node is in: current, rebuilding or missing.",
             (record, state) => record.Legs.Select((leg, slot) =>
                 (1L, new[] { ("leg", leg.Node), ("state", Word(state, slot)) })));
+        // Labels: resource.
         Gauge("microkernel_md_legs_missing", "Legs that are not current; 0 while the array is whole.",
             (record, state) => [(record.Legs.Count - state.Working.Count(), [])]);
+        // Labels: resource.
         Gauge("microkernel_md_leg_size_bytes", "What the array uses of each leg.",
             (record, _) => [((long)record.LegSectors * 512, [])]);
+        // Labels: resource.
         Gauge("microkernel_md_resync_remaining_bytes", "What a resync has yet to pass of each leg; 0 without one.",
             (_, state) => [(state.Progress?.RemainingBytes ?? 0, [])]);
 

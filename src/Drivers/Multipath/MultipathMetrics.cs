@@ -10,6 +10,7 @@ internal static class MultipathMetrics
 
     public static void Observe(MapAgent agent)
     {
+        // Labels: map, state.
         Meter.CreateObservableGauge(
             "microkernel_multipath_paths",
             () => agent.Maps.SelectMany(map => new[]
@@ -17,7 +18,8 @@ internal static class MultipathMetrics
                 Count(map, "active", map.Seen?.Paths.Count(path => path.IsActive) ?? 0),
                 Count(map, "failed", map.Seen?.Paths.Count(path => !path.IsActive) ?? 0),
             }),
-            description: "Number of paths in that state.");
+            description: "Number of paths in that state: active or failed.");
+        // Labels: map.
         Meter.CreateObservableGauge(
             "microkernel_multipath_paths_expected",
             () => agent.Maps.Select(map => new Measurement<int>(map.Spec.PathsMin, Label(map))),

@@ -2,14 +2,19 @@ namespace Microkernel;
 
 /// <summary>
 /// The one table of sizes, for each part that checks or carries something. Each is above what users bring,
-/// and what the first layer accepts all later ones take. docs/operator-guide/limits.md is the same table for people.
+/// and what the first layer accepts all later ones take. docs/generate puts the other comments into the manual.
 /// </summary>
+/// <remarks>
+/// Split a change that is too large into parts, and apply the resources before the constraints that refer to them. The
+/// audit trail records changed objects in full as long as they fit into the same transaction, and otherwise only their
+/// names. All keys with their history may take as much memory as the setting <c>store-quota</c> allows.
+/// </remarks>
 public static class Limits
 {
     /// <summary>Characters in one file of manifests.</summary>
     public const int ManifestCharacters = 8 * MiB;
 
-    /// <summary>Values nested in each other in a manifest.</summary>
+    /// <summary>Depth to which the values of a manifest are nested.</summary>
     public const int ManifestDepth = 32;
 
     /// <summary>Values in one file of manifests.</summary>
@@ -33,13 +38,13 @@ public static class Limits
     /// <summary>Instances of a clone.</summary>
     public const int CloneInstances = 1024;
 
-    /// <summary>Entries of one list or mapping of an object, as its parameters.</summary>
+    /// <summary>Entries of one list or mapping of an object, such as its parameters.</summary>
     public const int Entries = 1000;
 
-    /// <summary>Characters of a key, as a parameter's name.</summary>
+    /// <summary>Characters of a key, such as a parameter's name.</summary>
     public const int KeyCharacters = 128;
 
-    /// <summary>Characters of any text of an object, as a parameter's value.</summary>
+    /// <summary>Characters of any text of an object, such as a parameter's value.</summary>
     public const int TextCharacters = 64 * KiB;
 
     /// <summary>Labels, and annotations, of an object.</summary>
@@ -52,23 +57,23 @@ public static class Limits
     public const int AnnotationCharacters = 16 * KiB;
 
     /// <summary>
-    /// Bytes of a parameter in UTF-8, with its name: what Linux lets a variable of a program's environment have
-    /// (MAX_ARG_STRLEN, 128 KiB) without <c>OCF_RESKEY_</c>, the equals sign and the final zero.
+    /// Bytes of a parameter in UTF-8, with its name. An agent gets it as an environment variable, for which Linux
+    /// allows 128 KiB with <c>OCF_RESKEY_</c>, the equals sign and a final zero. Put a longer text into a file.
     /// </summary>
     public const int ParameterBytes = 128 * KiB - 13;
 
-    /// <summary>Bytes of a secret's value in UTF-8: a parameter without the longest name.</summary>
+    /// <summary>Bytes of a secret's value in UTF-8, which leaves room for the longest name of a parameter.</summary>
     public const int SecretBytes = 127 * KiB;
 
     /// <summary>
-    /// Bytes of all parameters of a resource or device, names and secrets included. Linux lets arguments and
-    /// environment have a quarter of the stack's limit, 2 MiB by default, and a value that an external etcd keeps must
-    /// be below 1.5 MiB.
+    /// Bytes of all parameters of a resource or device, names and secrets included. Linux limits the environment to a
+    /// quarter of the stack size, so do not set <c>LimitSTACK</c> below 8 MiB in a driver's unit. An external etcd
+    /// keeps no value of more than 1.5 MiB.
     /// </summary>
     public const int ParametersBytes = MiB;
 
     /// <summary>
-    /// Bytes of a File. With its old and new content in the audit trail a change about fills one request to an etcd.
+    /// Bytes of a File. With its old and new content for the audit trail, a change nearly fills a request to an etcd.
     /// </summary>
     public const int FileBytes = 512 * KiB;
 
@@ -85,7 +90,7 @@ public static class Limits
     public const int ImportBytes = 32 * MiB;
 
     /// <summary>
-    /// Bytes of one request to the store. With what consensus adds it is below 16 MiB, which every version takes.
+    /// Bytes of one request to the store. With what consensus adds, it stays below 16 MiB, which every version accepts.
     /// </summary>
     public const int StoreRequestBytes = 16 * MiB - KiB;
 
@@ -93,6 +98,11 @@ public static class Limits
     /// Bytes of one request to an external etcd, unless its <c>--max-request-bytes</c> says otherwise.
     /// </summary>
     public const int EtcdRequestBytes = 3 * MiB / 2;
+
+    /// <summary>The longest <c>heartbeatTimeout</c>.</summary>
+    public static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromMinutes(10);
+
+    // The manual leaves out what follows.
 
     /// <summary>
     /// Bytes of one message to the API. As in etcd half a MiB more than a request may have, so that what is too large
@@ -107,7 +117,4 @@ public static class Limits
 
     private const int KiB = 1024;
     private const int MiB = 1024 * KiB;
-
-    /// <summary>The longest <c>heartbeatTimeout</c> that the heartbeat driver accepts.</summary>
-    public static readonly TimeSpan HeartbeatTimeout = TimeSpan.FromMinutes(10);
 }

@@ -9,12 +9,19 @@ namespace Microkernel.SignIn;
 /// </summary>
 internal sealed class AttemptLimit(TimeProvider time)
 {
-    public const int PerNameAndAddress = 5, PerAddress = 20, PerName = 50;
+    // Limit: Failed sign-ins for one name from one address.
+    public const int PerNameAndAddress = 5;
+
+    // Limit: Failed sign-ins from one address.
+    public const int PerAddress = 20;
+
+    // Limit: Failed sign-ins for one name.
+    public const int PerName = 50;
 
     /// <summary>Bounds the memory; it takes 500 addresses to get there.</summary>
     private const int AttemptsMax = 10_000;
 
-    /// <summary>How long an attempt counts.</summary>
+    // Limit: How long a failed sign-in counts.
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(10);
 
     private readonly Lock _lock = new();

@@ -16,6 +16,7 @@ internal sealed class CoreMetrics : IDisposable
         IQuorum quorum, ClusterTracker tracker, EventRecorder events, ScrapedStatus status, NodeIdentity self,
         TimeProvider time)
     {
+        // Labels: cluster, node, version.
         _meter.CreateObservableGauge("microkernel_build_info",
             () => new Measurement<int>(
                 1, new("cluster", self.Cluster), new("node", self.Node), new("version", self.Version)),
@@ -38,6 +39,7 @@ internal sealed class CoreMetrics : IDisposable
         _meter.CreateObservableGauge(
             "microkernel_maintenance", () => status.WithQuorum(now => [new Measurement<int>(now.Maintenance ? 1 : 0)]),
             description: "1 while the cluster is in maintenance.");
+        // Labels: code, severity.
         _meter.CreateObservableGauge("microkernel_problems", () => Problems(status),
             description: "Problems that the status shows, by their code.");
         _meter.CreateObservableGauge("microkernel_health_severity",

@@ -8,6 +8,7 @@ internal static class DrillGauges
 {
     public static void AddTo(Meter meter, ScrapedStatus status)
     {
+        // Labels: node.
         meter.CreateObservableGauge("microkernel_drill_survives",
             () => (status.Current.Drill?.Losses ?? []).Where(loss => loss.Verdict != DrillVerdict.Unknown)
                 .Select(loss => new Measurement<int>(

@@ -12,14 +12,17 @@ internal static class FenceGauges
         meter.CreateObservableGauge("microkernel_fencing_enabled",
             () => status.WithQuorum(_ => [new Measurement<int>(tracker.Current.Cluster.FencingEnabled ? 1 : 0)]),
             description: "1 while lost nodes are fenced.");
+        // Labels: device.
         meter.CreateObservableGauge("microkernel_fence_device_up",
             () => Checked(status)
                 .Select(device => new Measurement<int>(device.Reason.Length == 0 ? 1 : 0, Tag(device))),
             description: "1 while a fence device answers when it is asked.");
+        // Labels: device.
         meter.CreateObservableGauge("microkernel_fence_device_last_answer_timestamp_seconds",
             () => Checked(status).Select(device => new Measurement<double>(
                 device.LastAnswer?.ToDateTimeOffset().ToUnixTimeMilliseconds() / 1000.0 ?? 0, Tag(device))),
             description: "When a fence device last answered, since 1970; 0 if it never did.");
+        // Labels: device.
         meter.CreateObservableGauge("microkernel_fence_device_check_seconds",
             () => Checked(status).Where(device => device.Took is not null)
                 .Select(device => new Measurement<double>(device.Took.ToTimeSpan().TotalSeconds, Tag(device))),

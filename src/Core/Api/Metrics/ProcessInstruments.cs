@@ -23,6 +23,7 @@ internal static class ProcessInstruments
             description: "Managed memory of the core, garbage included.");
         meter.CreateObservableCounter("dotnet_gc_pause_seconds_total", () => GC.GetTotalPauseDuration().TotalSeconds,
             description: "Time that the core stood still for garbage collections.");
+        // Labels: generation.
         meter.CreateObservableCounter("dotnet_gc_collections_total",
             () => Enumerable.Range(0, GC.MaxGeneration + 1).Select(generation => new Measurement<int>(
                 GC.CollectionCount(generation), new KeyValuePair<string, object?>("generation", generation))),

@@ -15,31 +15,40 @@ internal static class ResourceGauges
 {
     public static void AddTo(Meter meter, ClusterTracker tracker, ScrapedStatus status)
     {
+        // Labels: resource, state.
         Add("microkernel_resource_state",
             "Always 1; the label is the resource's state: started, stopped, starting, stopping, failed or unclean.",
             resource => [new Measurement<int>(
                 1, Name(resource), new("state", resource.State.ToString().ToLowerInvariant()))]);
+        // Labels: resource, availability.
         Add("microkernel_resource_availability",
             "Always 1; the label is the verdict on the resource: available, degraded, down, unknown or stopped.",
             resource => [new(1, Name(resource), new("availability", resource.Verdict.Availability.Word()))]);
+        // Labels: resource.
         Add("microkernel_resource_planned_outage",
             "1 for a resource that is down only for its first start or a requested change.",
             resource => [new(resource.Verdict.Planned ? 1 : 0, Name(resource))]);
+        // Labels: resource, node.
         Add("microkernel_resource_active", "1 for each node that a resource is active on.",
             resource => resource.Nodes.Select(node => new Measurement<int>(1, Name(resource), new("node", node))));
+        // Labels: resource.
         Add(
             "microkernel_resource_up",
             "1 for a resource with an instance that is started, 0 where each has failed, is lost or is not there.",
             resource => [new Measurement<int>(resource.Instances.Any(ResourceJudge.Runs) ? 1 : 0, Name(resource))]);
+        // Labels: resource.
         Add(
             "microkernel_resource_wanted",
             "1 for a resource that is declared to run, 0 for one declared to be stopped, or optional and stopped.",
             resource => [new Measurement<int>(IsWanted(tracker.Current, resource) ? 1 : 0, Name(resource))]);
+        // Labels: resource.
         Add("microkernel_resource_managed", "1 for a resource that the cluster acts on, 0 where it only watches.",
             resource => [new Measurement<int>(resource.Managed ? 1 : 0, Name(resource))]);
+        // Labels: resource, node.
         Add("microkernel_resource_failures", "Failures of a resource on a node that count.",
             resource => resource.Failures.Select(failure =>
                 new Measurement<int>((int)failure.Count, Name(resource), new("node", failure.Node))));
+        // Labels: resource.
         Add("microkernel_resource_migration_threshold",
             "Failures on a node after which a resource moves away; 0: never for that reason.",
             resource => [new Measurement<int>(

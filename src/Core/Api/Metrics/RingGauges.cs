@@ -9,15 +9,21 @@ internal static class RingGauges
 {
     public static void AddTo(Meter meter, ScrapedStatus status)
     {
+        // Labels: ring, peer.
         Add("microkernel_ring_peer_heard", "1 while a peer is heard on a ring.", peer => peer.Heard ? 1 : 0);
+        // Labels: ring, peer.
         Add("microkernel_ring_peer_deaf", "1 while a peer is heard on a ring and does not hear this node there.",
             peer => peer.Deaf ? 1 : 0);
+        // Labels: ring, peer.
         Add("microkernel_ring_peer_loss_ratio", "Share of a peer's heartbeats lost lately on a ring.",
             peer => peer.LossRatio);
+        // Labels: ring, peer.
         Add("microkernel_ring_peer_round_trip_seconds", "Smoothed round trip to a peer on a ring.",
             peer => Seconds(peer.RoundTrip));
+        // Labels: ring, peer.
         Add("microkernel_ring_peer_jitter_seconds", "Smoothed jitter of a peer's heartbeats on a ring.",
             peer => Seconds(peer.Jitter));
+        // Labels: ring, peer.
         Add("microkernel_ring_peer_silence_seconds", "Time since a peer was last heard on a ring.",
             peer => Seconds(peer.Silence));
 

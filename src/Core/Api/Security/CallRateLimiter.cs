@@ -11,9 +11,11 @@ namespace Microkernel.Api.Security;
 internal sealed class CallRateLimiter(TimeProvider time)
 {
     /// <summary>Calls a second that one caller may make for long.</summary>
+    // Limit: Calls a second from one caller other than a node.
     public const int PerSecond = 2_000;
 
     /// <summary>Calls that one caller may make at once after a rest.</summary>
+    // Limit: Calls from such a caller at once, after a rest.
     public const int Burst = 10_000;
 
     private static readonly TimeSpan BurstTime = TimeSpan.FromSeconds((double)Burst / PerSecond);

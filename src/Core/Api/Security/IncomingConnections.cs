@@ -13,13 +13,17 @@ namespace Microkernel.Api.Security;
 internal sealed class IncomingConnections
 {
     /// <summary>Strangers can only join, sign in or load the console: from one address so many at a time.</summary>
+    // Limit: Connections without a certificate from one address.
     private const int StrangersPerAddressMax = 16;
 
+    // Limit: Connections without a certificate from one of the `trusted-proxies`.
     private const int StrangersPerProxyMax = 128;
 
+    // Limit: Connections without a certificate.
     private const int StrangersMax = 256;
 
     /// <summary>A node has a few for each of our addresses; a program has one, a badly written one a handful.</summary>
+    // Limit: Connections with one certificate, or that carry streams for one token name.
     private const int PerCallerMax = 512;
 
     private readonly ConcurrentDictionary<string,

@@ -13,11 +13,14 @@ internal sealed class SecurityMetrics : IDisposable
 
     public SecurityMetrics(IncomingConnections incoming)
     {
+        // Labels: role.
         _calls = _meter.CreateCounter<long>(
             "microkernel_calls_refused_total", description: "Calls refused for want of a role, by the caller's role.");
+        // Labels: role.
         _limited = _meter.CreateCounter<long>(
             "microkernel_calls_limited_total",
             description: "Calls refused because their caller makes too many, by role.");
+        // Labels: reason.
         _connections = _meter.CreateCounter<long>(
             "microkernel_connections_refused_total", description: "Connections ended at once, by reason.");
         _meter.CreateObservableGauge(

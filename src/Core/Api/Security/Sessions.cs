@@ -19,8 +19,10 @@ internal sealed class Sessions(
     NodeIdentity self, TimeProvider time) : Controller(Interval)
 {
     /// <summary>Beyond these, a sign-in ends the oldest session of its name and role.</summary>
+    // Limit: Sessions of one name and role. A further sign-in ends the oldest.
     public const int PerNameMax = 20;
 
+    // Limit: Sessions of the console.
     private const int SessionsMax = 1000;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1), CallTimeout = TimeSpan.FromSeconds(2);

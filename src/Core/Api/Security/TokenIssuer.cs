@@ -33,6 +33,7 @@ internal sealed class TokenIssuer(
     private static readonly TimeSpan DefaultLifetime = TimeSpan.FromHours(1);
 
     /// <summary>More than this at a time nobody can oversee.</summary>
+    // Limit: Valid tokens.
     private const int TokensMax = 1000;
 
     public async Task<CreateTokenResponse> CreateAsync(

@@ -26,16 +26,19 @@ public static class CoreSettings
     /// <summary>The settings, in the order of the help.</summary>
     public static IReadOnlyList<CoreSetting> All { get; } =
     [
-        new("node", "Name of this node, one of initial-cluster.", null, (o, v) => o.Node = NotEmpty(v)),
-        new("cluster", "Name of the cluster. Nodes of other clusters are refused.", null, (o, v) => o.Cluster =
-            NotEmpty(v)),
+        new("node", "Name of this node, one of initial-cluster. Do not change it.", null,
+            (o, v) => o.Node = NotEmpty(v)),
+        new("cluster", "Name of the cluster. Nodes of other clusters are refused. Do not change it.", null,
+            (o, v) => o.Cluster = NotEmpty(v)),
         new("initial-cluster",
             "Initial members, separated by spaces and identical on each node: "
-            + "name=ID@host:port[,host:port][!witness].",
+            + "name=ID@host:port[,host:port][!witness]. Do not change it: later members are recorded in the log.",
             null,
             (o, v) => o.InitialCluster = [.. Words(v).Select(ClusterMember.Parse)]),
-        new("data-dir", "Directory of the log and snapshots; belongs to this node alone.", "/var/lib/microkernel",
-            (o, v) => o.DataDirectory = AbsolutePath(v)),
+        new("data-dir",
+            "Directory of the log and snapshots; belongs to this node alone. Every change waits for this disk on a "
+            + "majority of the voters, so choose a faster one if 'mkctl doctor' reports slow writes.",
+            "/var/lib/microkernel", (o, v) => o.DataDirectory = AbsolutePath(v)),
         new("data-dir-in-memory",
             "Whether data-dir is lost with the power, so that this node never votes: auto, true or false.", "auto",
             (o, v) => o.DataDirectoryIsInMemory = v switch
@@ -46,7 +49,7 @@ public static class CoreSettings
             }),
         new("boot-token-file",
             "File with a token from 'mkctl token create --role boot'. The cluster then supplies node, "
-            + "initial-cluster and the keys.",
+            + "initial-cluster and the keys, and the node keeps its identity in member.yaml in data-dir.",
             "", (o, v) => o.BootTokenFile = AbsolutePathOrNone(v)),
         new("driver-dir", "Directory that drivers put their sockets into.", "/run/microkernel/drivers",
             (o, v) => o.DriverDirectory = AbsolutePath(v)),
@@ -67,10 +70,11 @@ public static class CoreSettings
                 v == "never" ? null : Duration(v, TimeSpan.FromSeconds(15), TimeSpan.FromHours(1))),
         new("mkctl", "The program that reads manifests for the console and other clients.", "/usr/bin/mkctl",
             (o, v) => o.Mkctl = AbsolutePath(v)),
-        new("listen", "Address and port for peers and clients.", "0.0.0.0:7400", (o, v) => o.Listen = EndPoint(v)),
+        new("listen", "Address and port for peers, clients and the console; [::]:7400 for IPv6.", "0.0.0.0:7400",
+            (o, v) => o.Listen = EndPoint(v)),
         new("socket", "Unix socket for this host's administrator.", "/run/microkernel/core.sock",
             (o, v) => o.Socket = AbsolutePath(v)),
-        new("metrics-listen", "Address and port that Prometheus scrapes.", "127.0.0.1:7480",
+        new("metrics-listen", "Address and port for metrics and health checks.", "127.0.0.1:7480",
             (o, v) => o.MetricsListen = EndPoint(v)),
         new("console-dir", "Directory with the web console's files.",
             Microkernel.WebConsole.ConsoleFolder.Default,
@@ -78,21 +82,25 @@ public static class CoreSettings
         new("trusted-proxies",
             "Addresses or networks of reverse proxies whose X-Forwarded-For is trusted, separated by spaces.", "",
             (o, v) => o.TrustedProxies = [.. Words(v).Select(Network)]),
-        new("store", "embedded, or an external etcd for this cluster alone: etcd://host[:port],host[:port]...",
-            "embedded",
-            (o, v) => o.ExternalStore = ExternalStore(v)),
+        new("store",
+            "embedded, or the members of an external etcd for this cluster alone: etcd://host[:port],host[:port], or "
+            + "with TLS etcd://https://host,https://host. A password in it is refused.",
+            "embedded", (o, v) => o.ExternalStore = ExternalStore(v)),
         new("store-user", "User of the external etcd, if it asks for one.", "",
             (o, v) => o.ExternalStoreAccess.User = v),
-        new("store-password-file", "File with the password of store-user; read again at each login.", "",
-            (o, v) => o.ExternalStoreAccess.PasswordFile = AbsolutePathOrNone(v)),
+        new("store-password-file",
+            "File with the password of store-user. Let only root read it. It is read at each login, so a new "
+            + "password needs no restart.",
+            "", (o, v) => o.ExternalStoreAccess.PasswordFile = AbsolutePathOrNone(v)),
         new("store-ca", "CA certificates of the external etcd, in PEM. If empty, the system's CAs are used.", "",
             (o, v) => o.ExternalStoreAccess.Authorities = AbsolutePathOrNone(v)),
         new("store-cert", "Client certificate for the external etcd, in PEM.", "",
             (o, v) => o.ExternalStoreAccess.Certificate = AbsolutePathOrNone(v)),
         new("store-key", "Key of store-cert, in PEM.", "", (o, v) => o.ExternalStoreAccess.Key = AbsolutePathOrNone(v)),
-        new("store-quota", "Memory that keys and their history may take, the same on each node; 16MiB to 64GiB.",
-            "2GiB",
-            (o, v) => o.StoreQuota = Size(v, 16L << 20, 64L << 30)),
+        new("store-quota",
+            "Memory that keys and their history may take, the same on each node; 16MiB to 64GiB. Microkernel's own "
+            + "keys take a few MB.",
+            "2GiB", (o, v) => o.StoreQuota = Size(v, 16L << 20, 64L << 30)),
         new("socket-group",
             "Group whose members may administer the cluster through the socket, in addition to root.", "",
             (o, v) => o.SocketGroup = v),
@@ -115,14 +123,24 @@ public static class CoreSettings
             "If true, TLS is off and anyone who can reach 'listen' has full access. Use it only for tests.",
             "false",
             (o, v) => o.Insecure = Flag(v)),
-        new("ring-port", "UDP port of the rings that are declared when the second node joins, 1 to 65535.", "5405",
-            (o, v) => o.RingPort = (uint)Number(v, 1, ushort.MaxValue)),
-        new("raft-heartbeat", "Time between two messages of an idle leader, 10ms to 10s.", "100ms",
+        new("ring-port",
+            "UDP port of the rings that are declared when the second node joins, 1 to 65535. Beside a running "
+            + "corosync, 'mkctl init' writes 5415.",
+            "5405", (o, v) => o.RingPort = (uint)Number(v, 1, ushort.MaxValue)),
+        new("raft-heartbeat",
+            "Time between two messages of an idle leader, 10ms to 10s. If only raft-election is set, to less than "
+            + "500ms, this is 50ms.",
+            "100ms",
             (o, v) => o.RaftHeartbeat = Duration(v, TimeSpan.FromMilliseconds(10), TimeSpan.FromSeconds(10))),
-        new("raft-election", "How long the leader may be silent before a follower starts an election.", "500ms",
+        new("raft-election",
+            "How long the leader may be silent before a follower starts an election: at least five times "
+            + "raft-heartbeat, and at most 1m.",
+            "500ms",
             (o, v) => o.RaftElection = Duration(v, TimeSpan.FromMilliseconds(50), TimeSpan.FromMinutes(1))),
         new("raft-election-max",
-            "Upper limit to which the election timeout grows on busy hosts. If empty, four times raft-election.", "",
+            "Upper limit to which the election timeout grows on busy hosts, at most 5m. If empty, four times "
+            + "raft-election. Raise it if microkernel_raft_election_timeout_seconds stays at this limit.",
+            "",
             (o, v) => o.RaftElectionMax = v.Length == 0
                 ? TimeSpan.Zero
                 : Duration(v, TimeSpan.FromMilliseconds(50), TimeSpan.FromMinutes(5))),

@@ -34,6 +34,7 @@ namespace Microkernel.Core.Hosting;
 internal static class CoreHost
 {
     /// <summary>More connections would exhaust the core's memory.</summary>
+    // Limit: Connections to one core.
     private const int ConnectionsMax = 10_000;
 
     private static readonly TimeSpan EndTimeout = TimeSpan.FromSeconds(2), RepeatInterval = TimeSpan.FromSeconds(5);

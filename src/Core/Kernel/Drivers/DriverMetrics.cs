@@ -18,28 +18,37 @@ internal sealed class DriverMetrics : IDisposable
 
     public DriverMetrics(DriverRegistry registry)
     {
+        // Labels: driver, agent, action.
         _operations = _meter.CreateHistogram<double>("microkernel_driver_operation_duration_seconds", "s",
             "How long operations took, as the core waited for them, by driver, agent and action.");
+        // Labels: driver, agent, action, outcome.
         _operationOutcomes = _meter.CreateCounter<long>("microkernel_driver_operations_total",
             description: "Operations that ended, by driver, agent, action and outcome.");
         // 0 before the first: a counter that appears with its first failure shows no rise.
+        // Labels: driver, result.
         _meter.CreateObservableCounter("microkernel_driver_swaps_total", () => Names(registry).SelectMany(Swaps),
             description: "Replacements of a driver's acting instance, by driver and result: swapped or rolled_back.");
+        // Labels: driver.
         _swapDuration = _meter.CreateHistogram<double>("microkernel_driver_swap_duration_seconds", "s",
             "How long a swap took from start to end.");
+        // Labels: driver.
         _meter.CreateObservableCounter("microkernel_driver_restarts_total",
             () => Names(registry).Select(name => new Measurement<long>(
                 _restarts.GetValueOrDefault(name), Tag("driver", name))),
             description: "Starts of a driver that this core watches over, after one that ended.");
+        // Labels: driver.
         _meter.CreateObservableGauge("microkernel_driver_active", () => Names(registry).Select(name =>
                 new Measurement<int>(registry.Active(name) is null ? 0 : 1, Tag("driver", name))),
             description: "1 while an instance of a driver is attached and acts.");
+        // Labels: driver.
         _meter.CreateObservableGauge("microkernel_driver_health", () => Healths(registry),
             description: "How well a driver's acting instance can work: 2 healthy, 1 degraded, 0 not at all or not "
                 + "there.");
+        // Labels: driver.
         _meter.CreateObservableGauge("microkernel_driver_queue_waiting", () => Names(registry).Select(name =>
                 new Measurement<int>(registry.QueueOf(name).Waiting, Tag("driver", name))),
             description: "Operations that wait while a driver is replaced.");
+        // Labels: driver.
         _meter.CreateObservableGauge("microkernel_driver_generation", () => Names(registry).Select(name =>
                 new Measurement<long>((long)(registry.Active(name)?.Generation ?? 0), Tag("driver", name))),
             description: "Generation of the activation that is in force.");

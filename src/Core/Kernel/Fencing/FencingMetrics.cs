@@ -13,8 +13,10 @@ internal sealed class FencingMetrics : IDisposable
 
     public FencingMetrics()
     {
+        // Labels: result.
         _fencings = _meter.CreateCounter<long>("microkernel_fencings_total",
             description: "Nodes fenced while this node led, by result: verified_off, withdrawn or failed.");
+        // Labels: device, action, result.
         _shots = _meter.CreateCounter<long>("microkernel_fence_device_uses_total",
             description: "Uses of fence devices while this node led, by device, action and result: succeeded or failed.");
         _nearMisses = _meter.CreateCounter<long>("microkernel_near_misses_total",

@@ -10,6 +10,7 @@ internal sealed class RuntimeMetrics : IDisposable
 
     public RuntimeMetrics(ControllerRuntime runtime, KernelContext context, InternalErrors errors)
     {
+        // Labels: controller.
         _meter.CreateObservableCounter("microkernel_controller_passes_total",
             () => runtime.Passes.Select(pair => new Measurement<long>(pair.Value, Tag("controller", pair.Key))),
             description: "Passes that the controllers of this core have begun, by controller.");

@@ -11,7 +11,9 @@ internal static class PoolMetrics
 
     public static void Observe()
     {
+        // Labels: pool.
         Gauge("microkernel_pool_size_bytes", "Size of the pool's disk on the node.", pool => pool.SizeMiB);
+        // Labels: pool.
         Gauge("microkernel_pool_free_bytes", "Space on that disk that no volume has.", pool => pool.FreeMiB);
     }
 

@@ -25,17 +25,22 @@ internal sealed class HypervisorFacts : IDisposable
     public HypervisorFacts(IStatePublisher state, ResourceWatch<string> watch, Crashes crashes, HostCapacity capacity)
     {
         (_state, _watch, _crashes, _capacity) = (state, watch, crashes, capacity);
+        // Labels: domain, state.
         _meter.CreateObservableGauge("microkernel_xen_domain_state",
             () => Measure(domain => 1, domain => new("state", domain?.State ?? "absent")),
             description: "1 for the state that a domain is in.");
+        // Labels: domain.
         _meter.CreateObservableGauge("microkernel_xen_domain_memory_bytes",
             () => Measure(domain => (domain?.MemoryMiB ?? 0) * BytesPerMiB), description: "Memory that a domain has.");
+        // Labels: domain.
         _meter.CreateObservableGauge("microkernel_xen_domain_vcpus",
             () => Measure(domain => domain?.Vcpus ?? 0), description: "Processors that a domain has.");
+        // Labels: domain.
         _meter.CreateObservableCounter("microkernel_xen_domain_cpu_seconds_total",
             () => Measure(domain => domain?.ProcessorSeconds ?? 0),
             description: "Processor time that a domain has used since it was started.");
         // Not by the state: the cluster clears a crashed domain away before anybody looks.
+        // Labels: domain.
         _meter.CreateObservableCounter("microkernel_xen_domain_crashes_total",
             () => from name in _watch.Resources.Union(_crashes.Names)
                   select new Measurement<int>(_crashes.Of(name), [new("domain", name)]),

@@ -1,29 +1,42 @@
 namespace Microkernel.Security.Identities;
 
-/// <summary>What a caller may do; a certificate or token carries exactly one.</summary>
+/// <summary>What a caller may do. docs/generate puts the other comments here into the manual.</summary>
+/// <remarks>
+/// A certificate or token carries exactly one role. The calls that anyone may make need none, because they are how a
+/// host joins or a person signs in: a join token, a boot token, a password or a node's certificate authenticates the
+/// exchange. <c>CompareHistory</c> answers nodes, even with a revoked certificate.
+/// </remarks>
 [Flags]
 public enum Role
 {
     /// <summary>Nothing: the caller showed neither certificate nor token.</summary>
     None = 0,
 
-    /// <summary>Sees all but secrets, changes nothing.</summary>
+    /// <summary>Sees everything but secrets, and changes nothing.</summary>
     Viewer = 1,
 
-    /// <summary>Does what daily work needs: moves, standby, fencing, clean-up; declares nothing.</summary>
+    /// <summary>
+    /// Does the daily work, such as moves, standby, fencing and clean-up, but declares nothing. The only job that it
+    /// may start or cancel is a rebalancing. It may not use the commands of <c>InstructResource</c> whose names begin
+    /// with <c>admin-</c>. The core that is called checks this, so upgrade all cores before you create a pool.
+    /// </summary>
     Operator = 2,
 
-    /// <summary>Everything that people may do.</summary>
+    /// <summary>Does everything that people may do.</summary>
     Admin = 4,
 
-    /// <summary>A driver: its own keys in the store.</summary>
+    /// <summary>A driver. In the store, it reaches only its own keys under <c>/drivers/NAME/</c>.</summary>
     Driver = 8,
 
-    /// <summary>A member of the cluster.</summary>
+    /// <summary>
+    /// A member of the cluster. It may make the calls with which administrators manage other nodes, because it
+    /// forwards them to the target node or to the leader.
+    /// </summary>
     Node = 16,
 
     /// <summary>
-    /// Restarts, disables and enables the resources that have certain labels; sees configuration and status.
+    /// Sees the configuration and the status. It can use <c>Restart</c> and <c>Apply</c> only on resources with its
+    /// labels, and can change only <c>targetRole</c>.
     /// </summary>
     ResourceOperator = 32,
 }

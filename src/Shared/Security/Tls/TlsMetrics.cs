@@ -9,6 +9,7 @@ public sealed class TlsMetrics : IDisposable
     private readonly Counter<long> _refused;
 
     /// <summary>Creates the counters.</summary>
+    // Labels: direction, reason.
     public TlsMetrics() => _refused = _meter.CreateCounter<long>(
         "microkernel_tls_refused_total", description: "Handshakes refused, by direction and reason.");
 
