@@ -81,19 +81,4 @@ public sealed class AuthorizationPolicyTests
         ],
         AuthorizationPolicy.Methods.Where(method => AuthorizationPolicy.Find(method)!.Anyone)
             .Order(StringComparer.Ordinal));
-
-    [Fact]
-    public void Document_TableOfCalls_IsWhatTheCodeSays()
-    {
-        const string Mark =
-            "| call | viewer | resource-operator | operator | admin | driver | node |\n| --- | --- | --- | --- | --- | --- | --- |\n";
-        var text = File.ReadAllText(Path.Combine(Repository.Root, "docs", "api", "roles.md"));
-
-        Role[] columns = [Role.Viewer, Role.ResourceOperator, Role.Operator, Role.Admin, Role.Driver, Role.Node];
-        var rows = AuthorizationPolicy.Methods.Order(StringComparer.Ordinal).Select(method =>
-            $"| `{method[1..]}` | {string.Join(" | ", columns.Select(role => AuthorizationPolicy.Find(method)!.Allows(role) ? "yes" : ""))} |")
-            .Select(row => row.Replace("  ", " ", StringComparison.Ordinal));
-
-        Assert.EndsWith(Mark + string.Join('\n', rows) + "\n", text, StringComparison.Ordinal);
-    }
 }

@@ -1,8 +1,6 @@
-using System.Text.RegularExpressions;
-
 namespace Microkernel.Packaging.Tests.Alerts;
 
-public sealed partial class AlertRuleTests
+public sealed class AlertRuleTests
 {
     [Fact]
     public async Task Rules_CheckedByPromtool_AreValid()
@@ -22,30 +20,5 @@ public sealed partial class AlertRuleTests
     }
 
     [Fact]
-    public void Alerts_Each_HasATestCase() =>
-        Assert.Empty(AlertFiles.Alerts().Select(alert => alert.Name).Except(AlertFiles.Tested()));
-
-    [Fact]
-    public void Alerts_Each_LeadsToTheRunbookOfItsCode()
-    {
-        var books = AlertFiles.Runbooks();
-        Assert.All(AlertFiles.Alerts(), alert =>
-        {
-            Assert.Contains(alert.Code, books);
-            Assert.Equal($"docs/operator-guide/runbooks.md#{alert.Code.ToLowerInvariant()}", alert.Runbook);
-        });
-    }
-
-    [Fact]
-    public void Problems_EachThatAStatusTells_HasARunbook()
-    {
-        var catalogue = Path.Combine(Repository.Root, "src", "Core", "Api", "Problems", "ProblemKind.cs");
-        var codes = ProblemCode().Matches(File.ReadAllText(catalogue)).Select(found => found.Value).ToList();
-
-        Assert.NotEmpty(codes);
-        Assert.Empty(codes.Except(AlertFiles.Runbooks()));
-    }
-
-    [GeneratedRegex("MK-[A-Z-]+")]
-    private static partial Regex ProblemCode();
+    public void Alerts_Each_HasATestCase() => Assert.Empty(AlertFiles.Alerts().Except(AlertFiles.Tested()));
 }

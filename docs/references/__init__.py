@@ -1,0 +1,1 @@
+"""The reference pages that docs/generate makes from the code: one module for each page."""
