@@ -1,5 +1,17 @@
 # A director of IPVS that fails over. It spreads the requests to 10.1.4.150 over two web servers, by direct routing.
-# docs/operator-guide/virtual-servers.md says how to prepare the hosts.
+#
+# The web servers are not nodes of the cluster. Each needs the service's address too, but must not announce it. Run
+# these commands on each of them, and add them to its network configuration:
+#   sysctl net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2
+#   ip address add 10.1.4.150/32 dev lo
+# On each node, install ldirectord, and leave it to the cluster to start it:
+#   apt install --no-install-recommends ldirectord && systemctl disable --now ldirectord
+# Put your addresses into this file, or use your own ldirectord.cf as the text of the File. Then apply it:
+#   mkctl apply -f virtual-server.yaml
+#
+# To add or remove a web server, change the File, which ldirectord reloads. The cluster does not notice a failed web
+# server: 'ipvsadm -Ln' on the director lists those in use. Open connections break when the director fails over,
+# because the table of connections is not copied between the nodes.
 kind: File
 metadata: { name: ldirectord }
 spec:

@@ -1,5 +1,5 @@
 # Each node asks NUT for the state of its UPS, and sets its health: green on mains, yellow on battery. While NUT does
-# not answer, the last value stays. docs/operator-guide/ups.md has the Cluster's settings that go with it.
+# not answer, the last value stays. README.md has the Cluster's settings that go with it.
 kind: Resource
 metadata: { name: power }
 spec:

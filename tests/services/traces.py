@@ -10,7 +10,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 HERE = Path(__file__).resolve().parent
-MANUAL = HERE.parent.parent / "docs/migrating/agents.md"
+MANUAL = HERE.parent.parent / "docs/migrating/README.md"
 LISTS = ["active", "promoted", "unpromoted", "demote", "stop", "start", "promote"]
 UNSET = "(unset)"
 

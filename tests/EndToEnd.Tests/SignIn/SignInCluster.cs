@@ -94,7 +94,7 @@ public sealed class SignInCluster : IAsyncLifetime
         var address = $"127.0.0.1:{TestPorts.Reserve()}";
         var folder = Directory.CreateDirectory(Path.Combine(Cluster.Directory, proxy + address.Split(':')[1])).FullName;
         var manual = await File.ReadAllTextAsync(
-            Path.Combine(Repository.Root, "docs", "operator-guide", "signing-in.md"));
+            Path.Combine(Repository.Root, "docs", "operator-guide", "access.md"));
         var text = Regex.Match(manual, $"```{proxy}\n(.*?)```", RegexOptions.Singleline).Groups[1].Value
             .Replace("listen 443", $"listen {address}", StringComparison.Ordinal)
             .Replace("bind :443", $"bind {address}", StringComparison.Ordinal)

@@ -3,7 +3,7 @@ using Microkernel.EndToEnd.Tests.Systemd.Stacks;
 
 namespace Microkernel.EndToEnd.Tests.Systemd;
 
-/// <summary>docs/operator-guide/ups.md and its samples, with NUT's dummy-ups.</summary>
+/// <summary>The files and instructions of samples/ups, with NUT's dummy-ups.</summary>
 public sealed class UpsTests : LabTest
 {
     private const string Mains = "OL", Battery = "OB DISCHRG", LowBattery = "OB LB";
@@ -15,7 +15,7 @@ public sealed class UpsTests : LabTest
     {
         await using var cluster = await TestCluster.StartAsync(Stack);
         await Task.WhenAll(cluster.Hosts.Select(host => StartNutAsync(host, Read("samples/ups/upsmon-own.conf"))));
-        await cluster.Admin.ShellAsync(Read("docs/operator-guide/ups.md").Split('\n')
+        await cluster.Admin.ShellAsync(Read("samples/ups/README.md").Split('\n')
             .Single(line => line.StartsWith("mkctl set", StringComparison.Ordinal)));
         await cluster.Admin.ApplyAsync(Read("samples/ups/power.yaml"));
         await AllAreAsync(cluster, "green");
