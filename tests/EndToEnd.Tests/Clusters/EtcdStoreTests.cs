@@ -113,7 +113,7 @@ public sealed class EtcdStoreTests : ClusterTest
         await EtcdctlAsync(running.Observer.Host, "until etcdctl endpoint health; do sleep 0.2; done");
         if (isCleanedByHand)
         {
-            await EtcdctlAsync(running.Observer.Host, string.Join('\n', new GuidePage("backup.md").Block("etcdctl")));
+            await EtcdctlAsync(running.Observer.Host, string.Join('\n', new GuidePage("repair.md").Block("etcdctl")));
         }
 
         await Task.WhenAll(nodes.Select(node => node.Core.StartAsync(Cancellation)));

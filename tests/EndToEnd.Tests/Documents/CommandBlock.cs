@@ -18,6 +18,9 @@ internal sealed partial record CommandBlock(string Place, string Before, IReadOn
     /// </summary>
     public string? RunBy { get; init; }
 
+    /// <summary>Gets the second-level heading above a block of shell; empty before the first one.</summary>
+    public string Section { get; init; } = string.Empty;
+
     /// <summary>
     /// Reads the blocks of a document, without those that are not run, as <c>&lt;!-- not run: REASON --&gt;</c> says.
     /// </summary>
@@ -35,9 +38,10 @@ internal sealed partial record CommandBlock(string Place, string Before, IReadOn
             var commands = block.Groups["code"].Value.Replace("\\\n", "\\\0", StringComparison.Ordinal).Split('\n')
                 .Select(command => command.Replace('\0', '\n').Trim()).Where(command => command.Length > 0);
             var said = block.Groups["said"].Value;
+            var section = Headings().Match(text[..block.Index]).Groups["title"].Value;
             yield return block.Groups["mark"].Value == "run by"
-                ? new CommandBlock($"{file}:{line}", string.Empty, [.. commands]) { RunBy = said }
-                : new CommandBlock($"{file}:{line}", said, [.. commands]);
+                ? new CommandBlock($"{file}:{line}", string.Empty, [.. commands]) { RunBy = said, Section = section }
+                : new CommandBlock($"{file}:{line}", said, [.. commands]) { Section = section };
         }
 
         foreach (Match table in Tables().Matches(text))
@@ -47,6 +51,9 @@ internal sealed partial record CommandBlock(string Place, string Before, IReadOn
             yield return new CommandBlock($"{file}:{line}", string.Empty, [.. commands]);
         }
     }
+
+    [GeneratedRegex("^## (?<title>.+)$", RegexOptions.Multiline | RegexOptions.RightToLeft)]
+    private static partial Regex Headings();
 
     [GeneratedRegex(@"^<!-- run: last column -->\n\|.*\n\| ---.*\n(?<rows>(?:\|.*\n)+)", RegexOptions.Multiline)]
     private static partial Regex Tables();

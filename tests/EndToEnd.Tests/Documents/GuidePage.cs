@@ -3,12 +3,17 @@ using Microkernel.EndToEnd.Systemd;
 namespace Microkernel.EndToEnd.Tests.Documents;
 
 /// <summary>A page of the operator's guide, whose shell blocks a test types into the terminals of hosts.</summary>
-internal sealed class GuidePage(string name)
+/// <param name="name">The file.</param>
+/// <param name="hasSection">Picks the sections by their headings, where several tests share the page.</param>
+internal sealed class GuidePage(string name, Func<string, bool>? hasSection = null)
 {
     private const string Transcript = "/run/transcript";
 
     private readonly List<CommandBlock> _blocks =
-        [.. CommandBlock.Read(LabPaths.Repository, $"docs/operator-guide/{name}")];
+    [
+        .. CommandBlock.Read(LabPaths.Repository, $"docs/operator-guide/{name}")
+            .Where(block => hasSection is null || hasSection(block.Section)),
+    ];
 
     private readonly HashSet<CommandBlock> _used = [];
 
@@ -63,7 +68,10 @@ internal sealed class GuidePage(string name)
         return output;
     }
 
-    /// <summary>Fails if a block was left out, unless the page names another class of tests for it.</summary>
+    /// <summary>
+    /// Fails if a block for <see cref="ManualTests"/> was left out. <see cref="DocumentedCommandsTests"/> runs those
+    /// that name no class.
+    /// </summary>
     public void AssertAllBlocksRan() => Assert.Empty(
-        _blocks.Except(_used).Where(block => block.RunBy is null or nameof(ManualTests)).Select(block => block.Place));
+        _blocks.Except(_used).Where(block => block.RunBy is nameof(ManualTests)).Select(block => block.Place));
 }

@@ -17,7 +17,13 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     private const string SaveBackup = "tar -cPf /srv/shared/backup.tar /var/backups/vmcluster.mkb /root/passphrase";
     private const string FetchBackup = "tar -xPf /srv/shared/backup.tar";
 
+    // Sections of pages that several tests share.
+    private const string Removal = "Uninstalling";
+    private static readonly string[] Backups = ["Taking a backup", "Restoring a backup"];
+    private static readonly string[] Blackout = ["Only one host returns from a power cut"];
+
     private readonly TutorialStack _site = new();
+    private readonly GuidePage _removal = new("installing.md", section => section == Removal);
 
     private SystemdHost First => _site.First;
 
@@ -61,9 +67,10 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await _site.WaitForNodesAsync(2);
 
         await GuidePage.TypeAsync(First, "mkctl cluster stop --wait");
-        await OnBothAsync(host => page.RunAsync(host, "apt purge"));
+        await OnBothAsync(host => _removal.RunAsync(host, "apt purge"));
         await OnBothAsync("test ! -e /etc/microkernel/pki; test ! -e /var/lib/microkernel; ! pidof apache2");
         page.AssertAllBlocksRan();
+        _removal.AssertAllBlocksRan();
     }
 
     [Fact]
@@ -93,7 +100,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Backup_RestoredAsWritten_UndoesALaterChangeAndKeepsTheServiceRunning()
     {
-        var page = new GuidePage("backup.md");
+        var page = RepairPage(Backups);
         var server = await _site.AssertServesAsync(First);
         await page.RunAsync(First, "mkctl backup ");
         await page.RunAsync(First, "mkctl backups verify");
@@ -118,7 +125,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Backup_RestoredOnReinstalledHosts_StartsTheServiceOnlyOnceResumed()
     {
-        var page = new GuidePage("backup.md");
+        var page = RepairPage(Backups);
         await page.RunAsync(First, "mkctl backup ");
         await First.ShellAsync(SaveBackup, Cancellation);
         await Task.WhenAll(First.KillAsync(Cancellation), Second.KillAsync(Cancellation));
@@ -142,7 +149,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Upgrade_AsWritten_KeepsTheServiceRunningAndFencesNobody()
     {
-        var page = new GuidePage("upgrade.md");
+        var page = new GuidePage("installing.md", section => section != Removal);
         var server = await _site.AssertServesAsync(First);
         var before = await _site.WaitForNodesAsync(2);
         await OfferPackagesAsync("99.0.0");
@@ -162,8 +169,8 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
             status => status is { Quorate: true, Voters: 2, Nodes: [{ State: NodeState.Online, Standby: true }, _] },
             "vapp1 back, and still in standby");
         await page.RunAsync(First, "mkctl unstandby");
-        await page.RunAsync(First, "mkctl node down");
-        await page.RunAsync(First, "mkctl node up vapp1");
+        await GuidePage.TypeAsync(First, "mkctl node down vapp1 --wait");
+        await GuidePage.TypeAsync(First, "mkctl node up vapp1 --wait");
 
         await _site.WaitForNodesAsync(2);
         await _site.AssertServesAsync(Second);
@@ -174,13 +181,15 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task TwoNodes_AsWritten_RecoverFromABlackoutAndGainEachKindOfTieBreaker()
     {
-        var page = new GuidePage("two-nodes.md");
+        var page = new GuidePage("fencing.md");
+        var blackout = RepairPage(Blackout);
 
         await Task.WhenAll(First.KillAsync(Cancellation), Second.KillAsync(Cancellation));
         await First.TurnOnAsync(Cancellation);
         await _site.WaitForAsync(status => Has(status, "MK-TWO-NODES"), "vapp1 waiting for vapp2");
         await GuidePage.TypeAsync(First, "mkctl status");
-        await page.RunAsync(First, "mkctl recover");
+        await blackout.RunAsync(First, "mkctl recover");
+        blackout.AssertAllBlocksRan();
         await _site.AssertServesAsync(First);
         await Second.TurnOnAsync(Cancellation);
         await _site.WaitForNodesAsync(2);
@@ -212,7 +221,7 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
 
         await First.TurnOnAsync(Cancellation);
         await _site.WaitForAsync(status => Has(status, "MK-TWO-NODES"), "vapp1 waiting for vapp2");
-        await new GuidePage("two-nodes.md").RunAsync(First, "mkctl recover");
+        await RepairPage(Blackout).RunAsync(First, "mkctl recover");
         var server = await _site.AssertServesAsync(First);
         await GuidePage.TypeAsync(First, "mkctl label site-web changed=alone");
 
@@ -250,7 +259,8 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
     [Fact]
     public async Task Disasters_HandledAsWritten_BringTheServiceBack()
     {
-        var page = new GuidePage("disasters.md");
+        // This test answers for every section that the others leave.
+        var page = new GuidePage("repair.md", section => !Backups.Concat(Blackout).Contains(section));
         await page.RunAsync(First, "mkctl report");
 
         await page.RunAsync(First, "mkctl get all");
@@ -294,12 +304,14 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
         await Second.TurnOnAsync(Cancellation);
         await _site.WaitForAsync(status => Has(status, "MK-SUPERSEDED"), "vapp2 kept out with its old log");
         await _site.AssertServesAsync(First);
-        await _site.Tutorial.RunAsync(Second, "apt purge");
+        await _removal.RunAsync(Second, "apt purge");
         await _site.Tutorial.RunAsync(Second, "apt update");
         await Task.WhenAll(page.RunAsync(First, "mkctl node replace"), _site.JoinAsync(Second));
         await _site.AssertFailsOverAsync();
         page.AssertAllBlocksRan();
     }
+
+    private static GuidePage RepairPage(string[] sections) => new("repair.md", section => sections.Contains(section));
 
     private static bool Has(GetStatusResponse status, string code) => status.Problems.Any(one => one.Code == code);
 
