@@ -1,4 +1,18 @@
-# PostgreSQL with the agent of Debian's resource-agents-paf. Prepare each host with paf.sh.
+# PostgreSQL on three hosts, with the agent of Debian's resource-agents-paf. A commit waits for one of the two replicas,
+# so writes stop while both are away.
+#
+# That package installs Pacemaker too, so run `systemctl disable --now pacemaker corosync`. Replace the addresses in
+# 10.1.4.0/24 with your own, here and in paf.sh. Run that script on each host as its first lines describe, and then pass
+# this file to `mkctl apply -f`.
+#
+# `mkctl move paf n2` switches over, and the agent refuses a replica that lacks the end of the log. A crashed PostgreSQL
+# is recovered on its host.
+#
+# PAF cannot reuse a primary that was replaced while its host was off. When that host returns, the status asks for a new
+# copy of the data. Run this on that host, with its own address and then that of the database:
+#
+#     PASSWORD=... sh paf.sh 10.1.4.1 10.1.4.160
+#     mkctl cleanup paf
 kind: Resource
 metadata: { name: paf }
 spec:

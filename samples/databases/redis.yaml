@@ -1,4 +1,7 @@
-# Redis with replicas. Prepare each host with redis.sh.
+# Redis with replicas on three hosts. Redis replicates asynchronously, so a failover can lose the last writes.
+#
+# Run redis.sh on each host as its first lines describe. Replace the address below with your own, and pass this file to
+# `mkctl apply -f`. `mkctl move redis n2` switches over.
 kind: Resource
 metadata: { name: redis }
 spec:

@@ -1,5 +1,27 @@
-# PostgreSQL with a replica, as Debian 12 lays it out: what the primary has acknowledged is on both nodes while both run it.
-# docs/operator-guide/instances.md says how the two databases are made.
+# PostgreSQL with a replica and the agent pgsql, as Debian 12 lays it out. While both instances run, the primary
+# acknowledges a change only once the replica has it too. This setup needs a manual repair after each switchover, which
+# Patroni does not; see docs/operator-guide/postgresql.md.
+#
+# On both nodes, install postgresql and run `systemctl disable postgresql`. Then:
+#
+# 1. On the first node, set listen_addresses = '*' in postgresql.conf. Add this rule to pg_hba.conf, and put the
+#    password into ~postgres/.pgpass on each node: host replication postgres 10.1.4.0/24 scram-sha-256
+# 2. Stop PostgreSQL, and copy /etc/postgresql and /var/lib/postgresql to the other node.
+# 3. Run `mkctl apply -f postgres.yaml`. The agent's own check adds include lines to postgresql.conf, even with
+#    --dry-run. From then on, let only the cluster start the database.
+#
+# A replica that has been down catches up by itself. It can be promoted again when `mkctl status -o json` shows
+# STREAMING|SYNC for its node's attribute postgres-data-status.
+#
+# A former primary does not restart, even after a switchover or a reboot, because it may contain changes that were never
+# acknowledged. Run this ON THE FORMER PRIMARY to replace its data with a copy from the new one:
+#
+#     mkctl standby --wait
+#     runuser -u postgres -- sh -ec 'rm -r ~postgres/15/main
+#         pg_basebackup -h 10.1.4.160 -D ~postgres/15/main -X stream -c fast
+#         rm ~postgres/cluster/PGSQL.lock'
+#     mkctl cleanup postgres
+#     mkctl unstandby
 kind: Resource
 metadata: { name: postgres }
 spec:

@@ -9,13 +9,14 @@ from lab import FOLDER, ROOT, each, until
 from patroni_trial import PatroniTrial
 from trial import expect
 
-PAGE = ROOT / "docs/operator-guide/postgresql-backups.md"
+PAGE = ROOT / "docs/operator-guide/postgresql.md"
 
 
-def block(number):
-    """A block of the manual, for the names of this lab."""
-    text = re.findall(r"```sh\n(.*?)```", PAGE.read_text(), re.DOTALL)[number]
-    return re.sub(r"\bpg\b", "patroni", text).replace("/srv/backup", "/srv/shared/backup")
+def blocks(heading):
+    """The shell blocks of a section of the manual, for the names of this lab."""
+    section = PAGE.read_text().split(f"\n## {heading}\n")[1].split("\n## ")[0]
+    section = re.sub(r"\bpg\b", "patroni", section).replace("/srv/backup", "/srv/shared/backup")
+    return re.findall(r"```sh\n(.*?)```", section, re.DOTALL)
 
 
 class CareTrial(PatroniTrial):
@@ -164,18 +165,20 @@ class CareTrial(PatroniTrial):
             subprocess.run(["find", disk / folder, "-mindepth", "1", "-delete"], check=True)
 
     def point_in_time(self, primary, _):
+        configure, back_up = blocks("Backups")
+        set_aside, restore = blocks("Restoring to a point in time")
         primary.run("install -d -o postgres /srv/shared/backup")
-        primary.run(block(0))
+        primary.run(configure)
         self.settle()
         primary = self.database.serving()
-        primary.run(block(1))
+        primary.run(back_up)
         self.ask(primary, "create table precious as select generate_series(1, 1000)")
         kept, moment = set(self.acknowledged()), self.ask(primary, "select pg_sleep(1); select now()")
         self.ask(primary, "select pg_sleep(1); drop table precious")
         primary.run("runuser -u postgres -- pgbackrest --stanza=patroni check")
         for host in self.hosts:
-            host.run(block(2))
-        primary.run(f"TIME='{moment}'\n{block(3)}")
+            host.run(set_aside)
+        primary.run(f"TIME='{moment}'\n{restore}")
         self.await_writes()
         expect(self.ask(primary, "select count(*) from precious") == "1000", "the table is not back")
         expect(not (self.missing() - self.lost) & kept, "writes from before that time are lost")
@@ -183,10 +186,11 @@ class CareTrial(PatroniTrial):
 
     def major_upgrade(self, primary, replica):
         """Debian 13 has only one version, so unless the hosts have a later one, pg_upgrade stays at that."""
+        upgrade, start = blocks("Major upgrades")
         latest = primary.run("ls /usr/lib/postgresql | sort -n | tail -1")
-        primary.run(f"OLD=17 NEW={latest}\n{block(4)}")
+        primary.run(f"OLD=17 NEW={latest}\n{upgrade}")
         replica.run(f"cd {self.database.home}; mv patroni patroni.before-upgrade")
-        replica.run(block(5))
+        replica.run(start)
         self.settle()
         versions = each(self.hosts, lambda host: self.ask(host, "show server_version"))
         expect(all(version.startswith(latest) for version in versions), versions)
