@@ -58,13 +58,13 @@ history: deps-demo publish ## Torment three real cores for SECONDS=60, and write
 	@$(LAB_PROGRAM) torture \
 		$(if $(SECONDS),--seconds $(SECONDS)) $(if $(SEED),--seed $(SEED)) $(if $(HISTORY),--history $(HISTORY))
 
-chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn from SEED=1 (docs/reliability.md).
+chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn from SEED=1 (docs/laboratory.md).
 	@$(LAB_PROGRAM) chaos \
 		$(if $(MINUTES),--minutes $(MINUTES)) $(if $(ROUNDS),--rounds $(ROUNDS)) $(if $(SEED),--seed $(SEED)) \
 		$(if $(FIRST),--first $(FIRST)) $(if $(ROUND),--round $(ROUND)) \
 		$(if $(LOAD),--load $(LOAD)) $(if $(FAULTS),--faults "$(FAULTS)") $(if $(OTHER_CORE),--other-core $(OTHER_CORE))
 
-soak: deps publish ## Keep three real nodes busy for MINUTES=120, and look for leaks (docs/reliability.md).
+soak: deps publish ## Keep three real nodes busy for MINUTES=120, and look for leaks (docs/laboratory.md).
 	@$(LAB_PROGRAM) soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
 
 year: publish ## Play EVENTS=60 events of an ordinary year on one pair, drawn from SEED=1, or those in ONLY.

@@ -5,7 +5,7 @@ using Microkernel.V1;
 namespace Microkernel.Import;
 
 /// <summary>A Resource of one of the project's own drivers, being made from what several places say of it.</summary>
-/// <remarks>Agents and parameters are those of docs/migrating/agents.md.</remarks>
+/// <remarks>Agents and parameters are those of docs/migrating/README.md.</remarks>
 internal sealed class NativeResource
 {
     public const string Drbd = "drbd:resource";

@@ -5,7 +5,7 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 /// <summary>
-/// docs/operator-guide/files.md, judged by what the hosts have on disk and by what an agent has read.
+/// docs/operator-guide/services.md, judged by what the hosts have on disk and by what an agent has read.
 /// </summary>
 public sealed class FileTests : InstancesTest
 {

@@ -7,7 +7,7 @@ using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
-/// <summary>docs/operator-guide/floating-address.md, on hosts without any fence device.</summary>
+/// <summary>docs/operator-guide/services.md, on hosts without any fence device.</summary>
 public sealed class FloatingAddressTests : LabTest
 {
     private const string First = "vapp1", Second = "vapp2";

@@ -2,7 +2,7 @@ using Microkernel.EndToEnd.Clusters;
 
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
-/// <summary>Follows "Restoring" of docs/operator-guide/backup.md on all hosts.</summary>
+/// <summary>Follows "Restoring" of docs/operator-guide/repair.md on all hosts.</summary>
 internal static class Restoration
 {
     private const string Data = "/var/lib/microkernel";

@@ -6,7 +6,7 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Clusters;
 
 /// <summary>
-/// The disaster of docs/operator-guide/backup.md: every node has lost its log, and there is a backup.
+/// The disaster of docs/operator-guide/repair.md: every node has lost its log, and there is a backup.
 /// </summary>
 [Expects(Harm.Fencing)]
 public sealed class RestoreTests : ClusterTest

@@ -7,7 +7,7 @@ using Microkernel.EndToEnd.Clusters;
 namespace Microkernel.EndToEnd.Tests.Faults;
 
 /// <summary>
-/// Three real nodes, broken in every way that docs/reliability.md lists. <c>CHAOS_MINUTES</c> says for how long,
+/// Three real nodes, broken in every way that docs/laboratory.md lists. <c>CHAOS_MINUTES</c> says for how long,
 /// <c>CHAOS_SEED</c> which rounds.
 /// </summary>
 public sealed class ChaosTests(ITestOutputHelper output) : LabTest

@@ -7,7 +7,7 @@ namespace Microkernel.Notify.Incidents;
 
 /// <summary>
 /// Groups problems and events into incidents, and decides when one is reported and when it is over. Pure: all that it
-/// knows is in the state, so any node continues where another stopped. docs/operator-guide/notifications.md has the
+/// knows is in the state, so any node continues where another stopped. docs/operator-guide/alerts.md has the
 /// rules.
 /// </summary>
 internal sealed class IncidentTracker
