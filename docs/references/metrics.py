@@ -48,6 +48,6 @@ def text(product):
     return page(
         NOTICE, "# Metrics",
         "This page lists the metrics that each node serves at `/metrics` on its `metrics-listen` address. Those of drivers and "
-        "sidecars also have the label `driver`. [Monitoring](monitoring.md) describes how to collect them.",
+        "sidecars also have the label `driver`. [Alerts](alerts.md) describes how to collect them.",
         *(part for title, rows in sections.items()
           for part in (f"## {title}", table(["metric", "type", "labels", "meaning"], rows))))

@@ -86,7 +86,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Planner, ActionRefused, ClaimKept, SameService, Internal,
         CannotJoin, FenceWithdrawn, NodeSuspect, LargeFrames, NearMiss,
         InTransition, ResourceDegraded, ResourceUnknown, NodeUnhealthy, NodeUnknown, Undeclared, DriverUnwell,
-        Backup, Superseded, FileDiffers,
+        Backup, Superseded, FileDiffers, OldLibraries,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>
