@@ -28,7 +28,7 @@ def text(help_text):
         from_help(re.search(r"^Description:\n +.*?\. (.*)", help_text, re.M)[1]),
         table(["setting", "default", "meaning"], rows(help_text)),
         "## Ports",
-        "Every cluster needs the core's port and that of its rings. Fence devices, databases, and the DRBD and iSCSI devices "
+        "Every cluster needs the core's port and that of its rings. Other fence devices, and the DRBD and iSCSI devices "
         "that you declare yourself use the ports that you give them. The services of firewalld come with the RPM packages, "
         "and `mkctl doctor` checks the rules of firewalld and ufw.",
         table(["default port", "connections", "carries", "set by", "service of firewalld"],
