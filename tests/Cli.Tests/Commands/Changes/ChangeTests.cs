@@ -58,11 +58,11 @@ public class ChangeTests
     public async Task Change_SomebodyElseWasFaster_KeepsBothChanges()
     {
         await using var cluster = await DeclaredCluster.StartAsync(Shop);
-        var lists = 0;
-        cluster.Server.Answer<ListRequest>(_ =>
+        var reads = 0;
+        cluster.Server.Answer<GetRequest>(_ =>
         {
-            var answer = new ListResponse { Objects = { cluster["Resource/web"].Clone() } };
-            if (++lists == 1)
+            var answer = new GetResponse { Object = cluster["Resource/web"].Clone() };
+            if (++reads == 1)
             {
                 cluster.ChangeElsewhere("Resource/web", o => o.Resource.Priority = 9);
             }
