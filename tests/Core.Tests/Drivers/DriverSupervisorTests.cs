@@ -12,16 +12,15 @@ public sealed class DriverSupervisorTests : IAsyncDisposable
 
     private string Versions => Path.Combine(_folder, "test");
 
-    public async ValueTask DisposeAsync()
-    {
-        foreach (var process in DriverProcess.ReadAll(Path.Combine(_folder, "run"), "test"))
+    /// <summary>A swap that the supervisor has begun outlives the core here, and may yet launch a program.</summary>
+    public async ValueTask DisposeAsync() => await Eventually.TrueAsync(
+        () =>
         {
-            ProcessTable.Kill(process.ProcessId, process.Started);
-            await Eventually.TrueAsync(() => !process.IsAlive, "the driver has ended");
-        }
-
-        Directory.Delete(_folder, recursive: true);
-    }
+            var alive = DriverProcess.ReadAll(Path.Combine(_folder, "run"), "test").Where(one => one.IsAlive).ToList();
+            alive.ForEach(process => ProcessTable.Kill(process.ProcessId, process.Started));
+            return alive.Count == 0 && TryRemoveFolder();
+        },
+        "the drivers have ended, and their folder is gone");
 
     [Fact]
     public async Task Driver_ThatEnds_IsStartedAgain()
@@ -307,5 +306,18 @@ public sealed class DriverSupervisorTests : IAsyncDisposable
         File.SetUnixFileMode(path + ".new", (UnixFileMode)0b111_101_101);
         File.Move(path + ".new", path, overwrite: true);
         return path;
+    }
+
+    private bool TryRemoveFolder()
+    {
+        try
+        {
+            Directory.Delete(_folder, recursive: true);
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
     }
 }

@@ -14,7 +14,8 @@ internal static class ActionTimeouts
     /// <summary>What the resource declares for the operation, or the cluster's default.</summary>
     public static TimeSpan Declared(ClusterSnapshot snapshot, string resource, Order kind)
     {
-        var (spec, operation) = (SpecOf(snapshot, resource), ActionKindMap.Of(kind).Declared);
+        var spec = SpecOf(snapshot, resource);
+        var operation = ActionKindMap.Of(kind).Declared;
         var timeout = spec.TimeoutOf(operation, snapshot.Cluster);
         return operation == Operation.Stop ? Waits.Longest(timeout, ForShutdown(snapshot, spec)) : timeout;
     }

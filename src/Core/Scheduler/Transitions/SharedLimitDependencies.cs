@@ -53,8 +53,8 @@ internal sealed class SharedLimitDependencies(ClusterState state, InstanceChange
 
         foreach (var alike in moving.Where(Migrates).GroupBy(change => change.Instance.Declared.Object.Resource.Agent))
         {
-            if (state.Input.Agents.Declaring(alike.Key, traits => traits.MigrationLimit > 0).MigrationLimit
-                is > 0 and var limit)
+            var limit = state.Input.Agents.Declaring(alike.Key, traits => traits.MigrationLimit > 0).MigrationLimit;
+            if (limit > 0)
             {
                 LimitMigrations(alike, (int)Math.Min(limit, int.MaxValue));
             }

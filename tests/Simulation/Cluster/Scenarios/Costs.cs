@@ -62,14 +62,16 @@ internal static class Costs
         script.World.Check(plans == 3, "work is shared", $"{plans} plans");
     }
 
-    [Scenario(2, Hazards.Administration)]
+    [Scenario(2)]
     public static void Change_ThatCannotTakeAFailoverAway_WaitsForNoDrill(Script script)
     {
-        new Stage(script).Then("Resource a");
-        var (before, plan) = (script.Leader.Core!.Get<ClusterTracker>().Current,
-            script.Leader.Core!.Get<PlanQuery>().ReadCurrent());
+        var stage = new Stage(script).Then("Resource a");
+        Expect(stage.Places.StartsWith("a@", StringComparison.Ordinal), stage.Places);
+        var before = script.Leader.Core!.Get<ClusterTracker>().Current;
+        var plan = script.Leader.Core!.Get<PlanQuery>().PlanOf(before);
 
-        Expect(IsNeedless("stickiness: 5") && IsNeedless("operations: [{ operation: monitor, interval: 3s }]"));
+        Expect(IsNeedless("stickiness: 5"));
+        Expect(IsNeedless("operations: [{ operation: monitor, interval: 3s }]"));
         Expect(!IsNeedless("stickiness: INFINITY") && !IsNeedless("priority: 5"));
         Expect(!IsNeedless("utilization: { cpu: 3 }") && !IsNeedless("parameters: { port: '80' }"));
 
