@@ -1,4 +1,5 @@
 # Each node measures whether it reaches the client's network; what serves it runs only where it does.
+# If the service already runs, apply the Resource alone first: until the nodes have reported, the Location leaves it no node.
 kind: Resource
 metadata:
   name: reach

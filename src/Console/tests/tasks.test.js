@@ -1,6 +1,8 @@
 // Roles, moves and a failover on a real cluster. The guest and the database are migration.yaml and promotable.yaml of samples/instances.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { create, toBinary } from "@bufbuild/protobuf";
+import { FenceRequestSchema } from "../generated/microkernel/v1/operation_pb.js";
 import { checkAccess, go, picture, signIn } from "./browser.js";
 import {
   admin,
@@ -122,6 +124,22 @@ test("a viewer sees everything and may change nothing; an operator moves and dec
 
 let fenced;
 
+/** The console never forces a fencing, so this is the call that `mkctl fence --force` makes. */
+function fenceByForce(node) {
+  const message = toBinary(FenceRequestSchema, create(FenceRequestSchema, { node, force: true }));
+  return page.evaluate(
+    async ([frame, token]) => {
+      const answer = await fetch("/microkernel.v1.OperationService/Fence", {
+        method: "POST",
+        headers: { "content-type": "application/grpc-web+proto", authorization: `Bearer ${token}` },
+        body: new Uint8Array(frame),
+      });
+      await answer.arrayBuffer();
+    },
+    [[0, 0, 0, 0, message.length, ...message], admin],
+  );
+}
+
 test("the node that serves a page is fenced: the loss is said before and stays on record, and that page goes on with another node", async () => {
   fenced = await place();
   await go(page, "#/new/Resource");
@@ -136,9 +154,10 @@ test("the node that serves a page is fenced: the loss is said before and stays o
 
   await open("Nodes");
   await choose(fenced, `Fence ${fenced}`);
-  assert.match(await dialog().getByRole("listitem").first().innerText(), /^payroll runs nowhere/);
+  assert.match(await dialog().getByRole("listitem").first().innerText(), /^payroll would be stopped .* could not come back/);
+  assert.ok(await dialog().locator("[type=submit]").isDisabled());
   await picture(page, "real-fence", {});
-  await confirm(fenced);
+  await fenceByForce(fenced);
   await open("Resources");
   await stands(group, "started", otherThan(fenced));
   await open("Overview");

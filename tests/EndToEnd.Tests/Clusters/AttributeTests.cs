@@ -11,11 +11,15 @@ public sealed class AttributeTests : InstancesTest
     public async Task Node_LosesItsWayToTheClients_ServiceGoesWhereTheyAreReached()
     {
         await using var running = await StartClusterAsync();
-        await ApplyAsync(running, "connectivity.yaml");
+        var sample = Scenario.Sample("instances/connectivity.yaml");
+        var tooEarly = await running.Observer.MkctlAsync("apply", "-f", sample);
+        Assert.Contains("would be stopped", tooEarly.Error, StringComparison.Ordinal);
+        await running.Observer.ShellAsync($"sed '/^---/,$d' {sample} | mkctl apply -f -");
         await running.WaitForAsync(
             s => RunsOn(s, "reach", "vapp1", "vapp2") && Scenario.ActiveNode(s) is not null
                 && s.Nodes.Where(n => !n.Witness).All(n => n.Attributes.GetValueOrDefault("pingd") == "1000"),
             "both nodes reach the clients");
+        await ApplyAsync(running, "connectivity.yaml");
         var active = Scenario.ActiveNode(await running.StatusAsync(Scenario.Observer))!;
 
         await running.Lab.Links.CutAsync(active, "client", LabTopology.Service);

@@ -98,7 +98,9 @@ public sealed class FileTests : InstancesTest
                     && p.Message.Contains("on vapp1: a directory is there", StringComparison.Ordinal)),
             "vapp1 back, saying what it cannot write");
 
-        await MkctlAsync(running, "standby", "vapp2");
+        var refused = await running.Observer.MkctlAsync("standby", "vapp2");
+        Assert.Contains("File/guest cannot be written", refused.Error, StringComparison.Ordinal);
+        await MkctlAsync(running, "standby", "vapp2", "--force");
 
         await running.WaitForAsync(
             s => Scenario.ActiveNode(s) == "vapp1" && Find(s, "guest").State == RunState.Stopped
