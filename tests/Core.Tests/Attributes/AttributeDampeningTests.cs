@@ -26,6 +26,20 @@ public class AttributeDampeningTests
     }
 
     [Fact]
+    public void FirstValue_IsHeldBack_UntilAnEditThatWasAdmittedWithIt()
+    {
+        var dampening = new AttributeDampening();
+        var none = Snapshots.Online("a");
+        dampening.Settle(none, TimeSpan.Zero);
+        var reported = none.Attribute("a", "pingd", "1000", Dampening);
+        Assert.Empty(dampening.Settle(reported, TimeSpan.FromSeconds(1)));
+
+        var edited = dampening.Settle(reported.Resources("db"), TimeSpan.FromSeconds(2));
+
+        Assert.Equal("1000", edited["a"]["pingd"]);
+    }
+
+    [Fact]
     public void Change_WithoutDampening_CountsAtOnce()
     {
         var dampening = new AttributeDampening();

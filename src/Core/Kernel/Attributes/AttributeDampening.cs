@@ -12,6 +12,7 @@ internal sealed class AttributeDampening
 {
     private readonly Dictionary<string, (TimeSpan Until, Dictionary<string, string> Values)> _held = [];
     private Dictionary<string, Dictionary<string, string>>? _counted;
+    private object? _objects;
 
     /// <summary>Whether a change is held back now.</summary>
     public bool IsHolding => _held.Count > 0;
@@ -19,6 +20,8 @@ internal sealed class AttributeDampening
     /// <summary>The values that count now, by node.</summary>
     public Dictionary<string, Dictionary<string, string>> Settle(ClusterSnapshot snapshot, TimeSpan uptime)
     {
+        var isEdited = !ReferenceEquals(_objects, snapshot.Objects);
+        _objects = snapshot.Objects;
         var reported = NodeAttributes.Reported(snapshot);
         var all = reported
             .SelectMany(node => node.Select(attribute => (Node: node.Key, attribute.Name, attribute.Record)))
@@ -27,9 +30,10 @@ internal sealed class AttributeDampening
         foreach (var attribute in all)
         {
             var values = attribute.ToDictionary(one => one.Node, one => one.Record.Value);
-            counted[attribute.Key] = HeldBack(
-                attribute.Key, values, Dampening(attribute.Select(one => one.Record)), uptime)
-                ?? values;
+            // An edit was admitted with the reported values. Without any, a rule in it could stop a service.
+            var isFirst = _counted?.GetValueOrDefault(attribute.Key) is not { Count: > 0 };
+            var dampening = isEdited && isFirst ? TimeSpan.Zero : Dampening(attribute.Select(one => one.Record));
+            counted[attribute.Key] = HeldBack(attribute.Key, values, dampening, uptime) ?? values;
         }
         _counted = counted;
         return counted
