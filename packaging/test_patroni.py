@@ -9,6 +9,7 @@ sys.path.append(str(Path(__file__).parent / "patroni"))
 
 from decisions import MB, Disk, Streak, has_missed_wal, may_be_replaced, must_drop_slot, newest
 from postgres import rules_in
+from recopy import Recopy
 from store import Keys, encode
 
 ROOMY, LOW, SCARCE = Disk(1000 * MB, 9000 * MB), Disk(9000 * MB, 1000 * MB), Disk(9900 * MB, 100 * MB)
@@ -43,6 +44,9 @@ class RecopyTests(unittest.TestCase):
     def test_copy_beside_a_healthy_primary_may_be_replaced(self):
         self.assertTrue(may_be_replaced("n2", keys()))
 
+    def test_request_that_patroni_has_emptied_after_a_switchover_holds_up_no_copy(self):
+        self.assertTrue(may_be_replaced("n2", keys(failover={})))
+
     def test_copy_that_may_be_needed_is_never_replaced(self):
         for changed in [
                 {"leader": ""}, {"leader": "n2"}, {"sync": {"leader": "n1", "sync_standby": "n3,N2"}},
@@ -51,6 +55,11 @@ class RecopyTests(unittest.TestCase):
                 {"members/n1": {"state": "running", "role": "replica"}}, {"keepers/n1": {"disk": "full"}},
                 {"keepers/n1": {"silent": True}}]:
             self.assertFalse(may_be_replaced("n2", keys(**changed)), changed)
+
+    def test_replica_whose_receivers_keep_being_turned_away_does_not_count_as_streaming(self):
+        recopy = Recopy()
+        looks = [recopy.is_streaming({"is_replica": True, "receiver": pid}) for pid in [7, 8, None, 9, 9]]
+        self.assertEqual([False, False, False, False, True], looks)
 
     def test_wal_is_missed_only_by_a_copy_that_is_behind_the_oldest_segment(self):
         primary = {"system": "7", "timeline": 2, "position": 0x1_0500_0000, "segment_size": 16 * MB,

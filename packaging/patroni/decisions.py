@@ -41,7 +41,7 @@ def may_be_replaced(node, keys):
     """Whether a healthy primary has every acknowledged write, so that this node's copy is not needed."""
     leader = keys.text("leader")
     primary, keeper = keys.read(f"members/{leader}"), keys.read(f"keepers/{leader}")
-    return (leader != node and not keys.read("config").get("pause") and not keys.text("failover")
+    return (leader != node and not keys.read("config").get("pause") and not keys.read("failover")
             and primary.get("state") == "running" and primary.get("role") in ("primary", "master")
             and keeper.get("disk") != "full" and not keeper.get("silent")
             and node.lower() not in complete_copies(keys) and keys.read("sync").get("leader") in (leader, None))

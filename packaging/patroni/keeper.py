@@ -21,7 +21,7 @@ SILENT_LOOKS, HUNG_LOOKS = 3, 6
 # Patroni would drop the slot of an absent member after 30 minutes. The keeper limits its WAL instead.
 SLOT_SECONDS = 10 * 365 * 86400
 FACTS = """select is_replica, (here - '0/0')::bigint as position,
-        exists (select from pg_stat_wal_receiver where status = 'streaming') as streams,
+        (select pid from pg_stat_wal_receiver where status = 'streaming') as receiver,
         (select string_agg(name, ', ' order by name) from pg_settings where pending_restart) as pending,
         array(select json_build_object(
                 'name', slot_name, 'active', active, 'lost', restart_lsn is null, 'kept', here - restart_lsn,

@@ -16,12 +16,16 @@ PRIMARY = """select system_identifier::text as system, timeline_id as timeline,
 
 class Recopy:
     def __init__(self):
-        self.stuck = Streak()
+        self.stuck, self.receiver = Streak(), Streak()
+
+    def is_streaming(self, facts):
+        """A receiver says so while it connects, and one that is turned away is followed by another every 5 s."""
+        return self.receiver.add(facts and facts["receiver"]) > 1 or bool(facts and not facts["is_replica"])
 
     def look(self, member, keys, facts):
         """`facts` are those of the running server, or None."""
         own = keys.read(f"members/{member.node}")
-        is_streaming = bool(facts and (facts["streams"] or not facts["is_replica"]))
+        is_streaming = self.is_streaming(facts)
         is_idle = own.get("state") in ("running", "starting", "start failed", "stopped")
         self.tend_spare(member, keys, is_streaming, is_idle)
         if is_streaming or not is_idle or not may_be_replaced(member.node, keys):
