@@ -75,7 +75,7 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
                 // The recovery restarts what depends on the gateway, which ends that server.
                 (not null, ResourceAction.Monitor) when gateways.HasAbandonedPrimary(operation.Resource) => new(
                     Outcome.Failed, ResourceState.Failed,
-                    "Patroni has let its lease expire here, and its PostgreSQL may still run as a second primary"),
+                    "Patroni has let its lease expire here, and its PostgreSQL may still run as a primary"),
                 (not null, _) => new(Outcome.Ok, ResourceState.Started),
                 (null, ResourceAction.Stop) => new(Outcome.Ok, ResourceState.Stopped),
                 (null, ResourceAction.Monitor) => new(Outcome.NotRunning, ResourceState.Stopped),

@@ -34,7 +34,6 @@ public sealed class MemberWatchTests
     [InlineData("members/n2", "}", "", "its PostgreSQL")]
     [InlineData("sync", "\"n2\"", "null", "not a synchronous standby")]
     [InlineData("sync", "n1", "n3", "not a synchronous standby")]
-    [InlineData("config", "}", ",\"pause\":true}", "paused")]
     public void Replica_ThatCannotTakeOver_IsAnObstacleAtOnceAndAProblemLater(
         string key, string old, string changed, string reason)
     {
@@ -174,9 +173,61 @@ public sealed class MemberWatchTests
         LosePrimary();
         Change("config", "}", ",\"pause\":true}");
         Change("members/n2", "running", "stopped");
+
+        Assert.EndsWith("resume", After(0)!.Problem?.Remedy, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Pause_RulesOutATakeoverAndARestartInTurn()
+    {
+        _keys["keepers/n2"] = """{"restarted":"none"}""";
+        Assert.Null(DatabaseCommands.AgainstRestart(new(_keys), "n2"));
+
+        Change("config", "}", ",\"pause\":true}");
+
+        Assert.Contains("paused", After(0)!.Obstacle?.Reason, StringComparison.Ordinal);
+        Assert.Contains("paused", DatabaseCommands.AgainstRestart(new(_keys), "n2"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Member_ThatIsChosenToLeadBeforeItsFirstStart_IsPromotedOnlyOnceItsServerRuns()
+    {
+        _keys.Clear();
+        _keys["leader"] = "n2";
+        _keys["sync"] = """{"leader":"n2"}""";
+        Assert.True(new PatroniKeys(_keys).Exist);
+        Assert.Equal(GatewayReport.Never, After(0)!.Score);
+        Assert.Null(After(10)!.Problem);
+
+        _keys["members/n2"] = """{"state":"running"}""";
+
+        Assert.Equal(MemberWatch.LeaderScore, After(1)!.Score);
+    }
+
+    [Fact]
+    public void Leader_WhoseLeaseExpiresWithoutASuccessor_IsAbandonedToo()
+    {
+        _keys["leader"] = "n2";
+        After(0);
+        _keys.Remove("leader");
+        _keys.Remove("members/n2");
+        After(0);
+        Assert.False(_watch.IsAbandoned);
+
+        After(5);
+
+        Assert.True(_watch.IsAbandoned);
+    }
+
+    [Fact]
+    public void Copies_OfDifferentDatabases_AreNamedAsTheReasonForNoPrimary()
+    {
+        _keys["leader"] = PatroniKeys.Undecided;
+        _keys["copies/n1"] = """{"system":"7"}""";
+        _keys["copies/n2"] = """{"system":"8"}""";
         After(0);
 
-        Assert.EndsWith("resume", After(20)!.Problem?.Remedy, StringComparison.Ordinal);
+        Assert.Contains("different databases", After(20)!.Problem?.Message, StringComparison.Ordinal);
     }
 
     private void LosePrimary()

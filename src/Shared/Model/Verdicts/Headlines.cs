@@ -71,7 +71,7 @@ public static class Headlines
         ["MK-NODE-UNHEALTHY"] = "% is not healthy",
         ["MK-NODE-UNKNOWN"] = "% is in an unknown state",
         ["MK-PATHS-MISSING"] = "% has lost a path",
-        ["MK-PATRONI-MEMBER"] = "A member of % cannot be the primary",
+        ["MK-PATRONI-MEMBER"] = "A member of % needs attention",
         ["MK-PLANNER"] = "The planner fails",
         ["MK-POOL-COPIES"] = "Pool % has a stopped volume with only one copy",
         ["MK-POOL-DISK"] = "A host does not have pool % on the declared disk",

@@ -55,6 +55,12 @@ internal sealed class DatabaseCommands(GatewaySettings settings, CoreLink core, 
         : !keys.MayFailOver(node) ? $"the tags of {node} in Patroni rule out a failover"
         : null;
 
+    /// <summary>Returns why a member cannot take its turn in a restart; or null.</summary>
+    public static string? AgainstRestart(PatroniKeys keys, string node) =>
+        keys.IsPaused ? "Patroni is paused, so it cannot switch over: end that with 'patronictl resume'"
+        : keys.LastRestartOf(node).Length == 0 ? $"Patroni or its keeper is not running on {node}"
+        : null;
+
     private RequestOp[] RequestRestart(string node, string id)
     {
         if (id.Length is 0 or > IdLengthMax || !id.All(char.IsAsciiLetterOrDigit))
@@ -62,9 +68,9 @@ internal sealed class DatabaseCommands(GatewaySettings settings, CoreLink core, 
             throw new ResourceActionException($"id: got \"{id}\", expected 1 to {IdLengthMax} letters and digits");
         }
 
-        return now.Patroni.LastRestartOf(node).Length > 0
-            ? [Put(PatroniKeys.Restarts + node, id, now.LeaseOf(node))]
-            : throw new ResourceActionException($"Patroni or its keeper is not running on {node}");
+        return AgainstRestart(now.Patroni, node) is { } refusal
+            ? throw new ResourceActionException(refusal)
+            : [Put(PatroniKeys.Restarts + node, id, now.LeaseOf(node))];
     }
 
     /// <summary>Without the name of a leader, Patroni accepts a candidate that is no synchronous standby.</summary>

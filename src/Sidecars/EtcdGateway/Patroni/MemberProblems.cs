@@ -18,12 +18,8 @@ internal sealed class MemberProblems(string resource, string node)
 
         if (verdict.Code == MemberVerdict.StaleCode)
         {
-            var back = keys.CompleteCopies is [var last, ..]
-                ? $"Bring {last} back, which loses nothing (if it is off: mkctl node power-on {last})."
-                : "Bring the other hosts back, which loses nothing.";
             return new(
-                verdict.Code, $"{resource} has no primary, and this node is not promoted: {verdict.Flaw}.",
-                $"{back} Or give up the writes that {node} lacks: mkctl postgres accept-loss {resource} {node}")
+                verdict.Code, $"{resource} has no primary, and this node is not promoted: {verdict.Flaw}.", WaysOut(keys))
             { IsCritical = true };
         }
 
@@ -49,5 +45,19 @@ internal sealed class MemberProblems(string resource, string node)
                 $"Patroni keeps its earlier settings, because File/{resource}-patroni has a mistake: {mistake}.",
                 $"Correct it: mkctl edit file {resource}-patroni")
             : null;
+    }
+
+    private string WaysOut(PatroniKeys keys)
+    {
+        if (keys.CopiesAreUnrelated)
+        {
+            return $"Rename the data directory on the host that has the wrong one, then: mkctl restart {resource}-patroni";
+        }
+
+        var back = keys.CompleteCopies is [var last, ..]
+            ? $"Bring {last} back, which loses nothing (if it is off: mkctl node power-on {last};"
+                + $" in standby: mkctl unstandby {last})."
+            : "Bring the other hosts back, which loses nothing.";
+        return $"{back} Or give up the writes that {node} lacks: mkctl postgres accept-loss {resource} {node}";
     }
 }

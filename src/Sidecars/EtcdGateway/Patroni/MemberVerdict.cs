@@ -63,6 +63,11 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
     /// <summary>Returns null if Patroni can still elect a primary by itself.</summary>
     private static MemberVerdict? OfStaleCopy(PatroniKeys keys, string member)
     {
+        if (keys.CopiesAreUnrelated)
+        {
+            return new("unrelated copies", "the hosts' data belongs to different databases") { Code = StaleCode };
+        }
+
         if (keys.IsUndecided)
         {
             var flaw = "its copy may be stale, and Patroni has to start on all hosts so that they can compare theirs";

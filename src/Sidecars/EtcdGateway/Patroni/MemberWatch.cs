@@ -31,7 +31,7 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
     private long? _outage;
     private bool _ledLast;
 
-    /// <summary>Whether its Patroni fell silent as the leader and was replaced, so nobody demotes its server.</summary>
+    /// <summary>Whether its Patroni fell silent as the leader, so nobody demotes its server or leads again.</summary>
     public bool IsAbandoned { get; private set; }
 
     /// <summary>Notes that Patroni is without its store now.</summary>
@@ -51,9 +51,11 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         var age = time.GetElapsedTime(_since);
         _ledLast = keys.Has(node) ? keys.Leader == node : _ledLast;
         var leads = keys.Leader == node;
-        IsAbandoned = _ledLast && !leads && keys.Leader is not null && age >= PrimaryDelay;
+        IsAbandoned = _ledLast && !leads && age >= PrimaryDelay;
         var problems = new MemberProblems(resource, node);
-        var fault = age >= (leads ? PrimaryDelay : ProblemDelay) ? problems.Of(verdict, keys) : null;
+        var isStarting = leads && !isPromoted && keys.StateOf(node) != "running";
+        var lasts = verdict.IsPause || age >= (leads && !isStarting ? PrimaryDelay : ProblemDelay);
+        var fault = lasts ? problems.Of(verdict, keys) : null;
         var report = new GatewayReport(GatewayReport.Never)
         {
             Detail = keys.PendingSettingsOf(node) is { } settings
@@ -62,7 +64,7 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
             Problem = fault ?? problems.WarningOf(keys),
             LastRestart = keys.LastRestartOf(node),
         };
-        if (leads)
+        if (leads && !isStarting)
         {
             // The scores are swapped, so that the cluster switches over within its bans and maintenance.
             return report with { Score = keys.Relievers.Any() ? ReplicaScore : LeaderScore };

@@ -19,9 +19,14 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     private const int TextLengthMax = 120;
 
     /// <summary>Whether Patroni uses this folder, and not some other client.</summary>
-    public bool Exist => values.ContainsKey("initialize") || IsUndecided;
+    public bool Exist => values.ContainsKey("initialize") || IsUndecided || Read("sync", "leader").Length > 0;
 
     public bool IsUndecided => values.GetValueOrDefault("leader") == Undecided;
+
+    /// <summary>Whether the hosts have announced copies of different databases, of which none is the newest.</summary>
+    public bool CopiesAreUnrelated => IsUndecided && values.Keys
+        .Where(key => key.StartsWith(Copies, StringComparison.Ordinal)).Select(key => Read(key, "system"))
+        .Where(system => system.Length > 0).Distinct().Count() > 1;
 
     public string? Leader => IsUndecided ? null : values.GetValueOrDefault("leader");
 

@@ -32,8 +32,10 @@ internal sealed class RollingRestart(CommandSession session, string name, Cancel
         // A replica cannot lower max_connections and its like before the primary has.
         if (successor is null || successor.Detail.Contains("restart pending", StringComparison.Ordinal))
         {
-            session.Remark("The primary restarts in place, because no replica can take over with the new settings.");
             await RestartAsync(primary);
+            session.Remark(successor is null
+                ? "The primary has restarted in place, because no replica could take over."
+                : "The primary has restarted in place, because a replica can lower a limit only after it.");
             foreach (var node in replicas)
             {
                 await RestartAsync(node);
