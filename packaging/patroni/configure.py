@@ -19,7 +19,7 @@ import yaml
 import access_rules
 import adoption
 import first_start
-from postgres import VERSIONS, Failure, installed_versions, version_of
+from postgres import VERSIONS, Failure, installed_versions, missing_packages, version_of
 from store import Store, StoreError
 
 LAST_USABLE = Path("/var/lib/microkernel/patroni")
@@ -194,6 +194,9 @@ def main(name, occasion):
     # An adoption that runs out of time is undone.
     signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
     folder = Path("/etc/microkernel/patroni", name)
+    # Patroni may have been installed in another way, so it is started all the same.
+    for package in missing_packages():
+        print(f"This host lacks {package}.", file=sys.stderr)
     try:
         settings = read_usable(folder)
         if settings["microkernel"].get("tls"):

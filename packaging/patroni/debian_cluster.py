@@ -86,7 +86,8 @@ class DebianCluster:
         yield f"{self.name} is restarted once. Its data ({size}) is renamed to {HOME / name}, and copied to the others."
         yield (f"It keeps port {self.port}, its roles, its settings and its {len(self.access_rules)} access rules. "
                f"It will listen on all addresses, and log to the journal.")
-        yield "It gets the roles patroni_replication and patroni_rewind, and postgres may sign in locally as a peer."
+        yield ("It gets the roles patroni_replication and patroni_rewind. Unless its first local rule is one of peer or "
+               "trust for postgres, 'local all postgres peer' is put before it.")
         yield f"{self.start_conf.parent} is no longer used, and Debian no longer starts it."
         if not self.has_certificate:
             yield "It gets a new self-signed certificate."

@@ -1,8 +1,10 @@
 """PostgreSQL's programs and files on this host."""
+import importlib.util
 import json
 import os
 import pwd
 import re
+import shutil
 import subprocess
 from pathlib import Path
 
@@ -17,6 +19,12 @@ class Failure(Exception):
 
 def installed_versions():
     return sorted((server.parts[-3] for server in VERSIONS.glob("*/bin/postgres")), key=float)
+
+
+def missing_packages():
+    found = {"postgresql": installed_versions(), "patroni": shutil.which("patroni"),
+             "python3-etcd": importlib.util.find_spec("etcd")}
+    return [f"the package {name}" for name, sign in found.items() if not sign]
 
 
 def version_of(data):

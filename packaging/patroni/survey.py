@@ -2,23 +2,15 @@
 
 usage: python3 survey.py NAME [adopt=CLUSTER] [port=PORT] [need=THING...]
 """
-import importlib.util
 import json
 import re
-import shutil
 import socket
 import subprocess
 import sys
 from pathlib import Path
 
 from debian_cluster import DebianCluster
-from postgres import HOME, Failure, installed_versions, rules_in, version_of
-
-
-def missing_packages():
-    found = {"postgresql": installed_versions(), "patroni": shutil.which("patroni"),
-             "python3-etcd": importlib.util.find_spec("etcd")}
-    return [f"the package {name}" for name, sign in found.items() if not sign]
+from postgres import HOME, Failure, installed_versions, missing_packages, rules_in, version_of
 
 
 def has(need):

@@ -9,6 +9,7 @@ public sealed class PostgresOriginTests : IClusterReader
     private const string OwnRule = "host shop \"o'neil\" ::1/128 md5";
 
     private readonly Site _site = new();
+    private IEnumerable<V1.Object> _declared = [];
     private Func<string, string, Dictionary<string, string>> _traitsOf = (_, _) => [];
 
     [Fact]
@@ -45,6 +46,27 @@ public sealed class PostgresOriginTests : IClusterReader
         Assert.NotEmpty(answer.Notes);
     }
 
+    [Theory]
+    [InlineData("local all postgres peer map=admins", false)]
+    [InlineData("local all all md5\nlocal all postgres peer map=admins", true)]
+    public async Task Adoption_PutsALocalRuleFirst_OnlyIfItsOwnWouldAskPostgresForAPassword(string rules, bool isAdded)
+    {
+        _traitsOf = (_, arguments) => arguments == "adopt=" ? new(Data()) { ["pg_hba"] = rules } : [];
+
+        var settings = SettingsOf(await ExpandAsync("vapp1"));
+
+        Assert.Equal(isAdded, settings.Contains("- local all postgres peer\n", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Adoption_OfADatabaseOnAnotherPort_IsAllowedBesideOneOnTheDefaultPort()
+    {
+        _declared = (await ExpandAsync(name: "first", address: "10.1.4.165/24")).Objects;
+        _traitsOf = (_, arguments) => arguments == "adopt=" ? Data() : [];
+
+        Assert.Empty((await ExpandAsync("vapp1")).Mistakes);
+    }
+
     [Fact]
     public async Task Adoption_WhoseLocaleAnotherHostLacks_IsRefused()
     {
@@ -70,8 +92,8 @@ public sealed class PostgresOriginTests : IClusterReader
         Assert.Equal(field, Assert.Single((await ExpandAsync(adopt)).Mistakes).Field);
     }
 
-    Task<IReadOnlyList<V1.Object>> IClusterReader.ListAsync(CancellationToken cancellation) =>
-        _site.ListAsync(cancellation);
+    async Task<IReadOnlyList<V1.Object>> IClusterReader.ListAsync(CancellationToken cancellation) =>
+        [.. await _site.ListAsync(cancellation), .. _declared];
 
     Task<GetStatusResponse> IClusterReader.GetStatusAsync(CancellationToken cancellation) =>
         _site.GetStatusAsync(cancellation);
@@ -98,12 +120,12 @@ public sealed class PostgresOriginTests : IClusterReader
     private static string SettingsOf(ExpandResponse answer) =>
         answer.Objects.Single(one => one.File?.Text.Length > 0).File.Text;
 
-    private Task<ExpandResponse> ExpandAsync(string adopt = "")
+    private Task<ExpandResponse> ExpandAsync(string adopt = "", string name = "pg", string address = "10.1.4.164/24")
     {
         var recipe = new PostgresRecipe
         {
-            Name = "pg",
-            Address = "10.1.4.164/24",
+            Name = name,
+            Address = address,
             Hosts = { new RecipeHost { Node = "vapp1" }, new RecipeHost { Node = "vapp2" } },
             Adopt = adopt,
         };

@@ -35,6 +35,15 @@ public sealed class PostgresDataTests : IDisposable
     }
 
     [Fact]
+    public void SettingsThatAnAdoptionHasLeftBehind_DoNotCount()
+    {
+        Configure(_root.File("var/lib/postgresql/17/main"));
+        File.WriteAllText(_root.File("etc/postgresql/17/main/start.conf"), "# Its data has moved to /pg\ndisabled\n");
+
+        Assert.Empty(Look());
+    }
+
+    [Fact]
     public void DataOnADiskThatIsNotMounted_Counts()
     {
         Configure(_root.File("mnt/db"));

@@ -29,7 +29,6 @@ internal static class NewPostgres
         var settings = new PatroniSettings(
             name, HostsOf(recipe, all), ClientsOf(recipe), recipe.HasPort ? recipe.Port : PortDefault,
             PostgresPorts.GatewayFirst + offset, PostgresPorts.ApiFirst + offset);
-        RequireFree(settings, gateways);
 
         var hosts = new PostgresHosts(name, settings.Hosts.ConvertAll(host => host.Node), cluster, cancellation);
         var origin = await hosts.FindOriginAsync(recipe.Adopt);
@@ -46,7 +45,14 @@ internal static class NewPostgres
         objects.RemoveAll(made => made.Secret is not null && all.Any(o => o.Title() == made.Title()));
         NewNames.Require(all, objects);
         await ExistingDatabases.RequireNoneAsync(settings, recipe.HasPort, all, cluster, cancellation);
-        return (objects, [.. hosts.Missing.Select(one => $"{one}. Install it first."), .. origin?.Notes ?? []]);
+        List<string> notes = [.. hosts.Missing.Select(one => $"{one}. Install it first."), .. origin?.Notes ?? []];
+        if (origin is not null && settings.Clients.Count > 0)
+        {
+            notes.Add("Its earlier access rules stay, and come before those for the clients that you have named."
+                + $" To change that: mkctl edit file {name}-patroni");
+        }
+
+        return (objects, notes);
     }
 
     private static void RequireFree(PatroniSettings settings, List<V1.Object> gateways)

@@ -72,9 +72,12 @@ internal sealed record PatroniSettings(
                 .Select(host => $"{host.Address}/{(host.Address.Contains(':', StringComparison.Ordinal) ? 128 : 32)}")
                 .SelectMany(peer => new[] { $"replication {replication} {peer}", $"all {rewind} {peer}" });
             var clients = Clients.Count == 0 && Origin is null ? ["samenet"] : Clients;
+            string[] local = Origin is null ? ["local all all peer"]
+                : Origin.AdmitsPostgres ? []
+                : ["local all postgres peer"];
             string[] rules =
             [
-                Origin is null ? "local all all peer" : "local all postgres peer",
+                .. local,
                 $"local replication {replication} scram-sha-256",
                 .. peers.Select(rule => $"hostssl {rule} scram-sha-256"),
                 .. Origin?.AccessRules ?? [],

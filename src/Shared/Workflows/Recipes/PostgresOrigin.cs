@@ -17,6 +17,11 @@ internal sealed record PostgresOrigin(List<string> AccessRules, List<string> Use
     /// <summary>The port of an adopted database.</summary>
     public int? Port { get; init; }
 
+    /// <summary>Whether its own rules let postgres in without a password, so that no rule may shadow them.</summary>
+    public bool AdmitsPostgres => AccessRules.Select(rule => rule.Split(' '))
+        .FirstOrDefault(words => words is ["local", not "replication", ..])
+        is [_, "all", "postgres" or "all", "peer" or "ident" or "trust", ..];
+
     /// <summary>For people: what will happen to it.</summary>
     public List<string> Notes { get; init; } = [];
 }

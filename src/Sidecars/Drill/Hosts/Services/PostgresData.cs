@@ -18,7 +18,7 @@ internal static partial class PostgresData
     {
         // Debian keeps the settings apart from the data.
         var settingsOf = new Dictionary<string, string>();
-        foreach (var folder in Below($"{root}/etc/postgresql"))
+        foreach (var folder in Below($"{root}/etc/postgresql").Where(folder => !WasAdopted(folder)))
         {
             if (Setting("data_directory", folder, folder) is { } data)
             {
@@ -50,6 +50,10 @@ internal static partial class PostgresData
     private static IEnumerable<string> OfRunningServers(string root) => Directory.EnumerateDirectories($"{root}/proc")
         .Where(process => Files.OfKernel($"{process}/comm") is "postgres" or "postmaster")
         .Select(process => Files.LinkTarget($"{process}/cwd")).OfType<string>();
+
+    /// <summary>packaging/patroni/adoption.py leaves this note.</summary>
+    private static bool WasAdopted(string folder) =>
+        Files.Text($"{folder}/start.conf").StartsWith("# Its data has moved to ", StringComparison.Ordinal);
 
     private static bool IsData(string folder) =>
         File.Exists($"{folder}/PG_VERSION") && Directory.Exists($"{folder}/base");
