@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Google.Rpc;
 using Grpc.Core;
 using Microkernel.Cli.Connection;
@@ -6,7 +7,7 @@ using Microkernel.Model;
 namespace Microkernel.Cli.Failures;
 
 /// <summary>Turns failed calls into messages that say what to do next.</summary>
-internal static class RpcFailures
+internal static partial class RpcFailures
 {
     /// <summary>What to do when the caller's credentials are refused.</summary>
     public const string UseAnotherRole =
@@ -75,6 +76,13 @@ internal static class RpcFailures
     public static CommandFailure Unreachable(IReadOnlyList<PassedOverException> refusals, string root = "/")
     {
         string[] reasons = [.. refusals.Select(refusal => refusal.Message)];
+        if (reasons.Length > 0 && Array.TrueForAll(reasons, ForwardedInVain().IsMatch))
+        {
+            return new CommandFailure(
+                ExitCodes.Unreachable, "The node that has to do this does not answer.",
+                "'mkctl status' shows whether it is online.", reasons);
+        }
+
         if (refusals.Any(refusal => refusal.Why == PassedOver.NoLeader))
         {
             return new CommandFailure(
@@ -128,4 +136,7 @@ internal static class RpcFailures
         e.GetRpcStatus()?.GetDetail<BadRequest>() is { } bad
             ? [.. bad.FieldViolations.Select(v => $"{v.Field}: {v.Description}")]
             : [];
+
+    [GeneratedRegex(@": the core of \S+ does not answer")]
+    private static partial Regex ForwardedInVain();
 }
