@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
@@ -21,6 +22,9 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, LeaseH
     private readonly PrefixHistory _history = new(settings, core);
     private readonly KV.KVClient _keys = new(core);
     private readonly Lease.LeaseClient _leases = new(core);
+
+    /// <summary>On a busy host, a client gives up before its token is derived, and would never get it.</summary>
+    private readonly ConcurrentDictionary<string, string> _tokens = [];
 
     public async Task ServeAsync(HttpContext http)
     {
@@ -62,9 +66,11 @@ internal sealed class JsonApi(GatewaySettings settings, ChannelBase core, LeaseH
 
     private AuthenticateResponse Authenticate(AuthenticateRequest request)
     {
-        var token = GatewaySettings.TokenOf(settings.Prefix, request.Name, request.Password);
+        var digest = GatewaySettings.HashOf($"{request.Name.Length} {request.Name}{request.Password}");
+        var token = _tokens.GetValueOrDefault(digest)
+            ?? GatewaySettings.TokenOf(settings.Prefix, request.Name, request.Password);
         return settings.Accepts(token)
-            ? new AuthenticateResponse { Token = token }
+            ? new AuthenticateResponse { Token = _tokens.GetOrAdd(digest, token) }
             : throw Error(StatusCode.InvalidArgument, "etcdserver: authentication failed, invalid user ID or password");
     }
 
