@@ -56,6 +56,8 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
         var observer = ObserverOf(resource);
         switch (operation.Action)
         {
+            case ResourceAction.Start or ResourceAction.Monitor when resource.Volume?.Allocation.IsPending == true:
+                break;
             // DRBD's configuration allows one primary, so it cannot be applied in the middle of a migration.
             case ResourceAction.Monitor when new GuestAccess(_parts, resource).IsShared:
                 break;
@@ -87,6 +89,9 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
                 break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "repair":
                 await observer.RepairAsync(resource, operation.Meta.GetValueOrDefault("keep", ""), cancellationToken);
+                break;
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "resolve":
+                await observer.UnobservedAsync(() => local.ObeyAsync(operation, cancellationToken), cancellationToken);
                 break;
             case ResourceAction.Notify:
                 await local.ObeyAsync(operation, cancellationToken);
@@ -120,7 +125,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
 
     public void Dispose() => _watch.Dispose();
 
-    private async Task ConfigureAsync(DrbdResource resource, DrbdLocalNode local, CancellationToken cancellationToken)
+    public async Task ConfigureAsync(DrbdResource resource, DrbdLocalNode local, CancellationToken cancellationToken)
     {
         await local.ConfigureAsync(_folder, cancellationToken);
         await local.BringUpAsync(cancellationToken);

@@ -144,7 +144,7 @@ internal sealed class DrbdLocalNode(
     public async Task DeclareNewestAsync(CancellationToken deadline)
     {
         await fencing.PromotingAsync(resource, () => _drbdadm.RunAsync(deadline, "primary", "--force", Name));
-        await _drbdadm.RunAsync(deadline, "secondary", Name);
+        await DemoteAsync(deadline);
     }
 
     /// <summary>
@@ -215,12 +215,18 @@ internal sealed class DrbdLocalNode(
     /// <summary>Makes this node's data count, once it has been compared with every copy that can be reached.</summary>
     private async Task KeepAsync(DrbdState state, IEnumerable<NodeFacts> nodes, CancellationToken deadline)
     {
+        if (resource.Volume is not null && state.IsBlankAndAlone)
+        {
+            throw new ResourceActionException(
+                $"the copy of {resource.Name} on {resource.Node} is incomplete: only the other one has its data");
+        }
+
         foreach (var connection in state.StandingAlone)
         {
             await _drbdadm.RunAsync(deadline, "connect", resource.ConnectionName(connection));
         }
 
-        for (var tries = 1; resource.MayBeOld(state) && resource.UnmetCopies(state, nodes) is [_, ..] unmet; tries++)
+        for (var tries = 1; resource.AwaitsPeer(state) && resource.UnmetCopies(state, nodes) is [_, ..] unmet; tries++)
         {
             if (tries == TriesMax)
             {
@@ -232,8 +238,9 @@ internal sealed class DrbdLocalNode(
             await Task.Delay(Pause, deadline);
             state = await module.LookAsync(Name, deadline) ?? state;
         }
-        if ((state.IsNewEverywhere && resource.Volume is null) || resource.MayBeOld(state))
+        if ((state.IsNewEverywhere && resource.Volume is null) || resource.AwaitsPeer(state))
         {
+            fencing.NoteCopylessPeer(resource);
             await DeclareNewestAsync(deadline);
         }
     }

@@ -1,6 +1,8 @@
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Kernel;
 using Microkernel.Drivers.Drbd.Verification;
+using Microkernel.Drivers.Drbd.Volumes;
 
 namespace Microkernel.Drivers.Drbd;
 
@@ -30,13 +32,21 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
     }
 
     /// <summary>Ends a mismatch in favour of a node's copy.</summary>
-    public async Task RepairAsync(DrbdResource resource, string keep, CancellationToken deadline)
+    public Task RepairAsync(DrbdResource resource, string keep, CancellationToken deadline) => UnobservedAsync(
+        async () =>
+        {
+            await parts.LocalNodeOf(resource).RepairAsync(keep, _verifier.Finding, deadline);
+            _verifier.Clear();
+        },
+        deadline);
+
+    /// <summary>Makes a change whose steps no look may report, such as a promotion that is undone at once.</summary>
+    public async Task UnobservedAsync(Func<Task> change, CancellationToken deadline)
     {
         await _turn.WaitAsync(deadline);
         try
         {
-            await parts.LocalNodeOf(resource).RepairAsync(keep, _verifier.Finding, deadline);
-            _verifier.Clear();
+            await change();
         }
         finally
         {
@@ -72,7 +82,13 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
     {
         var local = parts.LocalNodeOf(resource);
         resource.WasUnfilled = resource.Volume?.Creation.IsPending == true;
-        resource.Last = await parts.Module.LookAsync(name, deadline, mayShare);
+        resource.WasAllocating = resource.Volume?.Allocation.IsPending == true;
+        resource.Last = resource.WasAllocating ? null : await parts.Module.LookAsync(name, deadline, mayShare);
+        if (rights.IsActive && resource is { Volume: not null, Last: { } found })
+        {
+            await FollowCopiesAsync(resource, found, deadline);
+        }
+
         var isSource = rights.IsActive && resource.Spec.InitialSource == resource.Node;
         if (isSource && resource.Last is { IsNewEverywhere: true })
         {
@@ -94,5 +110,27 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
         resource.Finding = _verifier.Finding;
         resource.UnsafeSetting = UnsafeSettings.OfThisHost(resource);
         resource.SplitFrom = parts.Splits.Find(name, state);
+    }
+
+    /// <summary>Keeps what lets one disk of a pool do without the other, and does so once that is safe.</summary>
+    private async Task FollowCopiesAsync(DrbdResource resource, DrbdState state, CancellationToken deadline)
+    {
+        await new MirrorRecord(parts.DataFolder, name).FollowAsync(state, deadline);
+        parts.Fencing.NoteCopylessPeer(resource);
+        if (!resource.IsVouchedFor)
+        {
+            return;
+        }
+
+        try
+        {
+            await parts.LocalNodeOf(resource).DeclareNewestAsync(deadline);
+        }
+        catch (ResourceActionException e)
+        {
+            resource.Refusal = e.Message;
+        }
+
+        resource.Last = await parts.Module.LookAsync(name, deadline);
     }
 }

@@ -23,7 +23,7 @@ internal sealed record DrbdParts(string Client, string StateFolder, string DataF
 
     public SplitBrains Splits { get; } = new(StateFolder);
 
-    public FenceHandler Fencing { get; } = new(Client, StateFolder);
+    public FenceHandler Fencing { get; } = new(Client, StateFolder, DataFolder);
 
     public VerificationRecords Records { get; } = new(DataFolder);
 

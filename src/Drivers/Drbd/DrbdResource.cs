@@ -18,6 +18,9 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 
     private const string Misconfigured = "MK-DRBD-CONFIGURATION";
 
+    /// <summary>Whether a look has shown that the peer has a copy, whatever <see cref="Nodes"/> say.</summary>
+    private bool _hasMetPeer;
+
     public string Name => name;
 
     public string Node => node;
@@ -25,7 +28,15 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     public DrbdSpec Spec => spec;
 
     /// <summary>How it stood at the last look; null when the kernel did not have it.</summary>
-    public DrbdState? Last { get; set; }
+    public DrbdState? Last
+    {
+        get;
+        set
+        {
+            field = value;
+            _hasMetPeer |= value?.ReachesADisk == true;
+        }
+    }
 
     /// <summary>Connections that a split brain keeps apart, as of the last look.</summary>
     public IReadOnlyList<DrbdConnection> SplitFrom { get; set; } = [];
@@ -41,6 +52,18 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 
     /// <summary>Whether the volume lacked its first content when the last look began.</summary>
     public bool WasUnfilled { get; set; }
+
+    /// <summary>Whether the volume lacked its copy when the last look began.</summary>
+    public bool WasAllocating { get; set; }
+
+    /// <summary>Whether it is a volume whose peer cannot have written to it, for lack of a copy.</summary>
+    public bool PeerHasNoCopy => Volume?.Volume is { } volume
+        && ((!_hasMetPeer && PeerCopy.Of(this).IsGone(volume))
+            || (volume.CreatesAlone && WasUnfilled && Last is { IsBlankAndAlone: true }));
+
+    /// <summary>Whether it waits for a peer that has lost its disk, and that knows this copy to be current.</summary>
+    public bool IsVouchedFor => Last is { MayBeOld: true, IsConnected: false } && !_hasMetPeer
+        && Volume?.Volume is { } volume && PeerCopy.Of(this).VouchesFor(volume) && !LaggingPeer.IsPeerAhead(this);
 
     /// <summary>A setting that puts the data at risk, as of the last look.</summary>
     public ResourceProblem? UnsafeSetting { get; set; }
@@ -123,6 +146,10 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     /// <summary>Returns whether a peer may have writes that this copy lacks.</summary>
     public bool MayBeOld(DrbdState state) => state.MayBeOld || LaggingPeer.IsThisNode(this, state);
 
+    /// <summary>Returns whether this copy is whole, and counts only with a peer or an administrator's word.</summary>
+    public bool AwaitsPeer(DrbdState state) => MayBeOld(state)
+        || (Volume is not null && !state.IsConnected && state.Disks.Any(disk => disk.State == "Outdated"));
+
     /// <summary>Returns the name of the peer behind one of DRBD's numbers.</summary>
     public string PeerName(long id) => HostOf(id)?.Node ?? $"{id}";
 
@@ -135,7 +162,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     /// </summary>
     public IReadOnlyList<string> UnmetCopies(DrbdState state, IEnumerable<NodeFacts> nodes) =>
     [
-        .. OtherCopies.Intersect(nodes.Where(facts => facts.Online).Select(facts => facts.Name))
+        .. OtherCopies.Intersect(nodes.Where(facts => facts.Online && !PeerHasNoCopy).Select(facts => facts.Name))
             .Except(state.Replications.Where(peer => peer.IsAgreed).Select(peer => PeerName(peer.Peer))),
     ];
 
@@ -171,11 +198,12 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
         }
 
         var missing = state.Connections.Where(connection => !connection.IsConnected).ToList();
-        if (MayBeOld(state) && missing.Count > 0)
+        if (AwaitsPeer(state) && missing.Count > 0)
         {
+            var command = Volume is null ? $"drbd resolve {name.Split(':')[0]}" : $"pool resolve {Volume.Volume.Pool}";
             return (Disconnected,
                 $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer. Only if that is lost"
-                + $" for good: mkctl drbd resolve {name.Split(':')[0]} --keep {node}");
+                + $" for good: mkctl {command} --keep {node}");
         }
 
         var suspended = IoSuspendReason.Describe(

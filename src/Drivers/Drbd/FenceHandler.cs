@@ -1,5 +1,6 @@
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Kernel;
+using Microkernel.Drivers.Drbd.Volumes;
 
 namespace Microkernel.Drivers.Drbd;
 
@@ -8,7 +9,8 @@ namespace Microkernel.Drivers.Drbd;
 /// </summary>
 /// <param name="client">Path of mkctl.</param>
 /// <param name="folder">Folder of the files that the script looks for; gone at each boot.</param>
-internal sealed class FenceHandler(string client, string folder)
+/// <param name="dataFolder">Folder of each <see cref="MirrorRecord"/>.</param>
+internal sealed class FenceHandler(string client, string folder, string dataFolder)
 {
     /// <summary>Path of mkctl.</summary>
     public string Client => client;
@@ -20,6 +22,7 @@ internal sealed class FenceHandler(string client, string folder)
         return $"""
             {Choice([.. resource.Spec.PeersOf(resource.Node)])}
             mkctl='{client}' marks='{Path.Combine(folder, resource.Spec.Name)}'
+            mirrored='{new MirrorRecord(dataFolder, resource.Spec.Name).Path}'
             reason='DRBD on {resource.Node} has lost it'
             set -- {resource.Name}
             {script.ReadToEnd()}
@@ -46,26 +49,32 @@ internal sealed class FenceHandler(string client, string folder)
     {
         foreach (var peer in state.Replications.Where(one => one.PeerDisk != "DUnknown").GroupBy(one => one.Peer))
         {
-            var mark = DisklessMark(resource, resource.PeerName(peer.Key));
-            if (peer.Any(volume => volume.PeerDisk is "Diskless" or "Failed"))
-            {
-                Directory.CreateDirectory(folder);
-                File.WriteAllText(mark, "");
-            }
-            else if (File.Exists(mark))
-            {
-                File.Delete(mark);
-            }
+            var isDiskless = peer.Any(volume => volume.PeerDisk is "Diskless" or "Failed");
+            Note(resource, $"diskless.{resource.PeerName(peer.Key)}", isDiskless);
         }
     }
+
+    /// <summary>Lets the script know whether a volume's peer lacks a copy, even while it tries to start one.</summary>
+    public void NoteCopylessPeer(DrbdResource resource) => Note(resource, "copyless", resource.PeerHasNoCopy);
 
     /// <summary>With several peers DRBD says by its number which one is lost.</summary>
     private static string Choice(List<DrbdHost> peers) => peers is [var only]
         ? $"peer={only.Node}"
         : $"case $DRBD_PEER_NODE_ID in {string.Concat(peers.Select(peer => $"{peer.Id}) peer={peer.Node};; "))}*) exit 1;; esac";
 
-    private string DisklessMark(DrbdResource resource, string peer) =>
-        Path.Combine(folder, $"{resource.Spec.Name}.diskless.{peer}");
+    private void Note(DrbdResource resource, string fact, bool holds)
+    {
+        var mark = Path.Combine(folder, $"{resource.Spec.Name}.{fact}");
+        if (holds)
+        {
+            Directory.CreateDirectory(folder);
+            File.WriteAllText(mark, "");
+        }
+        else if (File.Exists(mark))
+        {
+            File.Delete(mark);
+        }
+    }
 
     private string PathOf(DrbdResource resource) => Path.Combine(folder, $"{resource.Spec.Name}.promoting");
 }

@@ -17,7 +17,7 @@ internal static class LaggingPeer
             return [];
         }
 
-        var isAhead = state.IsUpToDate && state.Replications.Any(IsBehind);
+        var isAhead = state.IsUpToDate && state.Replications.Any(peer => peer.IsBehind);
         return isAhead || state.Replications.All(peer => peer.IsCurrent)
             ? [new() { Name = NameOf(resource), Value = isAhead ? "true" : "", Lasting = true }]
             : [];
@@ -25,11 +25,12 @@ internal static class LaggingPeer
 
     /// <summary>Whether this node has lost a peer that had not yet seen it catch up.</summary>
     public static bool IsThisNode(DrbdResource resource, DrbdState state) =>
-        state is { IsPrimary: false, IsUpToDate: true, IsConnected: false } && !state.Replications.Any(IsBehind)
-        && resource.Nodes.IntersectBy(resource.Spec.PeersOf(resource.Node).Select(peer => peer.Node), one => one.Name)
-            .Any(peer => peer.Attributes.ContainsKey(NameOf(resource)));
+        state is { IsPrimary: false, IsUpToDate: true, IsConnected: false }
+        && !state.Replications.Any(peer => peer.IsBehind) && IsPeerAhead(resource);
 
-    private static bool IsBehind(DrbdReplication peer) => peer.PeerDisk is "Inconsistent" or "Outdated" or "Diskless";
+    public static bool IsPeerAhead(DrbdResource resource) =>
+        resource.Nodes.IntersectBy(resource.Spec.PeersOf(resource.Node).Select(peer => peer.Node), one => one.Name)
+            .Any(peer => peer.Attributes.ContainsKey(NameOf(resource)));
 
     private static string NameOf(DrbdResource resource) => $"ahead:{resource.Name}";
 }

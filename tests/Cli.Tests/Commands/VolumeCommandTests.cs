@@ -28,6 +28,8 @@ public class VolumeCommandTests
     [InlineData("volume grow data 120M", "4M too little")]
     [InlineData("volume destroy data", "--yes")]
     [InlineData("volume destroy web-disk0 --yes", "web uses web-disk0")]
+    [InlineData("pool resolve fast --keep a", "b has its disk")]
+    [InlineData("pool resolve fast --keep c", "a host on which fast runs")]
     [InlineData("pool delete fast", "has the volume data")]
     public async Task Command_ThatCannotSucceedOrIsNotConfirmed_ChangesNothing(string line, string words)
     {
@@ -39,6 +41,40 @@ public class VolumeCommandTests
         Assert.DoesNotContain(
             cluster.Requests, one => one is ApplyRequest or DeleteRequest
                 or InstructResourceRequest { Command: "admin-destroy" });
+    }
+
+    [Theory]
+    [InlineData("create volume new fast:8M", "new")]
+    [InlineData("create vm mail --memory 1G --disk fast:24M --image /image", "mail-disk0")]
+    public async Task Creation_WhileTheOtherHostIsOff_MakesAndAwaitsOneCopy(string line, string volume)
+    {
+        await using var cluster = await StartAsync();
+        var off = new NodeStatus(Node("a")) { State = NodeState.Offline };
+        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse { Quorate = true, Nodes = { off, Node("b") } });
+        cluster.Answer<ApplyRequest>(_ => new ApplyResponse());
+        cluster.Answer<WaitRequest>(_ => new WaitResponse { Reached = true });
+
+        var run = await cluster.RunAsync(line.Split(' '));
+
+        Assert.Contains($"Only b has {volume}", run.Error, StringComparison.Ordinal);
+        Assert.Equal("b", cluster.Requests.OfType<WaitRequest>().First().Storage.SingleCopies[volume]);
+    }
+
+    [Fact]
+    public async Task Resolve_WithTheOtherDiskLost_InstructsOnlyTheVolumesThatWait()
+    {
+        await using var cluster = await StartAsync();
+        var (kept, lost) = (Node("a"), Node("b"));
+        lost.Attributes.Clear();
+        kept.Attributes["volume:data"] = "16 Secondary partial";
+        kept.Attributes["volume:web-disk0"] = "16 Primary complete";
+        kept.Attributes["promotion:web-disk0"] = "10000";
+        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse { Quorate = true, Nodes = { kept, lost } });
+
+        await cluster.RunAsync("pool", "resolve", "fast", "--keep", "a", "--yes");
+
+        var asked = cluster.Requests.OfType<InstructResourceRequest>().Single();
+        Assert.Equal(("a", "data", "resolve"), (asked.Node, asked.Resource, asked.Command));
     }
 
     [Fact]

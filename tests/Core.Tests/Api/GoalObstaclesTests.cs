@@ -25,6 +25,20 @@ public sealed class GoalObstaclesTests
     }
 
     [Fact]
+    public void Volume_OfWhichOneCopyIsAwaited_IsNotHeldUpByTheOtherHost()
+    {
+        var storage = new AwaitedStorage { VolumeBytes = { ["data"] = 16 << 20 }, SingleCopies = { ["data"] = "a" } };
+        var failure = new ResourceFailure { Node = "b", Operation = "start", Reason = "no disk" };
+        _status.Resources.Add(new ResourceStatus { Name = "data", Failures = { failure } });
+
+        Assert.Empty(Obstacles.Of(new() { Storage = storage }));
+        Assert.Equal("data is not complete on a", storage.Missing(_status));
+
+        _status.Nodes[0].Attributes["volume:data"] = "16 Secondary complete";
+        Assert.Null(storage.Missing(_status));
+    }
+
+    [Fact]
     public void Standby_HeldUpByWhatTheStatusDoesNotList_IsStuck()
     {
         _status.Pending.Add(

@@ -16,7 +16,7 @@ internal static class DryRun
         using var folder = new TestFolder();
         var local = new DrbdLocalNode(
             new DrbdResource(spec.Name, node, spec), null!, new SplitBrains(folder.Path),
-            new FenceHandler("/usr/bin/mkctl", folder.Path), []);
+            new FenceHandler("/usr/bin/mkctl", folder.Path, folder.Path), []);
         var handlers = local.WriteHandlers(folder.Path);
         var file = Path.GetTempFileName();
         await File.WriteAllTextAsync(

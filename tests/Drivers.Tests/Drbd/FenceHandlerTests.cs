@@ -1,5 +1,6 @@
 using Microkernel.Driver;
 using Microkernel.Drivers.Drbd.Configuration;
+using Microkernel.Drivers.Drbd.Volumes;
 
 namespace Microkernel.Drivers.Drbd.Tests;
 
@@ -13,7 +14,8 @@ public sealed class FenceHandlerTests : IDisposable
     private readonly TestFolder _folder = new();
     private readonly FenceHandler _handler;
 
-    public FenceHandlerTests() => _handler = new FenceHandler(_folder.File("mkctl"), _folder.File("state"));
+    public FenceHandlerTests() =>
+        _handler = new FenceHandler(_folder.File("mkctl"), _folder.File("state"), _folder.Path);
 
     public void Dispose() => _folder.Dispose();
 
@@ -30,6 +32,31 @@ public sealed class FenceHandlerTests : IDisposable
         await _handler.PromotingAsync(resource, async () => ended = await RunAsync(resource, mkctl));
 
         Assert.Equal((answer, asked), (ended, Asked()));
+    }
+
+    [Fact]
+    public async Task Promotion_BesideAPeerWithoutACopy_FencesNobody()
+    {
+        var resource = Resource("n1", "n2");
+        var ended = 0;
+
+        await _handler.PromotingAsync(resource, async () =>
+        {
+            await File.WriteAllTextAsync(_folder.File("state/r0.copyless"), "");
+            ended = await RunAsync(resource, "exit 0");
+        });
+
+        Assert.Equal((4, false), (ended, File.Exists(_folder.File("asked"))));
+    }
+
+    [Fact]
+    public async Task Primary_LosesItsPeer_NoLongerVouchesForItWhenItAsksToGoOn()
+    {
+        var record = new MirrorRecord(_folder.Path, "r0");
+        await record.FollowAsync(VerificationTests.State("Primary"), TestContext.Current.CancellationToken);
+        Assert.Equal(["r0"], MirrorRecord.VolumesIn(_folder.Path));
+
+        Assert.Equal(7, await RunAsync(Resource("n1", "n2"), $"[ ! -e {record.Path} ]"));
     }
 
     [Theory]

@@ -27,6 +27,22 @@ public sealed class PeerCopyTests
         Assert.Equal(message, missing.ProblemOf("fast", empty, peer)?.Message);
     }
 
+    [Theory]
+    [InlineData(true, "lost:fast", "disk data logs", true, true)]
+    [InlineData(true, "lost:fast", "disk logs", true, false)]
+    [InlineData(false, "lost:fast", "disk data", false, false)]
+    [InlineData(true, "pool:fast", "500 400 logs=8", true, false)]
+    [InlineData(true, "pool:fast", "500 400 data=8", false, false)]
+    [InlineData(true, "erases:fast", "true", false, false)]
+    public void Copy_IsGoneAndVouchesForTheOther_OnlyIfItsHostSaysSo(
+        bool isOnline, string attribute, string value, bool isGone, bool vouches)
+    {
+        var peer = new PeerCopy([new() { Name = "n1", Online = isOnline, Attributes = { [attribute] = value } }], "n1");
+        var volume = new VolumeSpec("data", "fast", 128);
+
+        Assert.Equal((isGone, vouches), (peer.IsGone(volume), peer.VouchesFor(volume)));
+    }
+
     private static PeerCopy Peer(string pool, string volume) =>
         new([new NodeFacts { Name = "n1", Attributes = { ["pool:fast"] = pool, ["volume:data"] = volume } }], "n1");
 }

@@ -1,4 +1,5 @@
 using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Kernel;
 using Microkernel.Drivers.Drbd.Pools;
 using Microkernel.Drivers.Drbd.Volumes;
 
@@ -45,6 +46,30 @@ public sealed class VolumePolicyTests
         Assert.Equal(isFilled, CreationPolicy.Next("", "", state, isSource) == CreationStep.Begin);
         Assert.NotEqual(CreationStep.Begin, CreationPolicy.Next(CreationPolicy.Filled, "", state, isSource));
     }
+
+    [Theory]
+    [InlineData("", "", "Inconsistent", "DUnknown", "BeginAlone")]
+    [InlineData("a", "a", "Inconsistent", "DUnknown", "BeginAlone")]
+    [InlineData("filled", "", "Inconsistent", "DUnknown", "Wait")]
+    [InlineData("", "a completed", "Inconsistent", "DUnknown", "Wait")]
+    [InlineData("a", "a", "UpToDate", "Outdated", "Repeat")]
+    [InlineData("a", "a", "UpToDate", "DUnknown", "Wait")]
+    [InlineData("a", "a completed", "UpToDate", "Outdated", "Finish")]
+    public void Volume_ThatMayBeCreatedAlone_IsFilledOnlyIfItHasNeverHadData(
+        string stored, string noted, string own, string peer, string step)
+    {
+        var state = Apart("Secondary", own, peer);
+
+        Assert.Equal(step, $"{CreationPolicy.Next(stored, noted, state, isSource: true, mayBeAlone: true)}");
+    }
+
+    [Theory]
+    [InlineData("Primary", "DUnknown", false)]
+    [InlineData("Secondary", "Outdated", false)]
+    [InlineData("Secondary", "Diskless", false)]
+    [InlineData("Secondary", "DUnknown", null)]
+    public void Host_WithoutItsPeer_StopsVouchingForItOnceItCouldWriteAlone(string role, string peer, bool? isDue) =>
+        Assert.Equal(isDue, MirrorRecord.IsDue(Apart(role, "UpToDate", peer)));
 
     [Theory]
     [InlineData("a", "a", "Repeat")]
@@ -139,6 +164,9 @@ public sealed class VolumePolicyTests
     [InlineData("""{ "format": "vmdk", "virtual-size": 1 }""")]
     public void Image_ThatMayNameOtherFiles_IsRefused(string description) =>
         Assert.Throws<ResourceActionException>(() => DiskImage.Read("/image", description));
+
+    private static DrbdState Apart(string role, string own, string peer) => new(
+        role, [], [new(0, own, 16 << 20)], [new(0, "Connecting", "Unknown")], [new(0, 0, "Off", peer, 0, 16 << 20)]);
 
     private static PoolContents Pool(string volumes) => PoolContents.Read($"  {508 << 20} {20 << 20}", volumes);
 }

@@ -127,6 +127,7 @@ internal static class CommandTree
         {
             new PoolListCommand(environment),
             new PoolReplaceCommand(environment),
+            new PoolResolveCommand(environment),
             new PoolDeleteCommand(environment),
         });
         root.Add(new Command("volume", "Volumes: replicated disks in a pool.")

@@ -50,11 +50,14 @@ internal sealed class GoalObstacles(Outlook outlook)
     }
 
     private IEnumerable<string> Of(AwaitedStorage goal) => goal.Incomplete(_status).ToList() is [_, ..] late
-        ? _status.Of(late).SelectMany(FailuresOf).Concat(
+        ? _status.Of(late).SelectMany(one => FailuresOf(one, goal)).Concat(
             from problem in _status.Problems
             where problem.Code is "MK-VOLUME-INCOMPLETE" or "MK-VOLUME-LOST" && late.Contains(problem.About.Name)
             select problem.Message)
         : Idle(_status.Of(goal.Users).Where(user => user.State != RunState.Started));
+
+    private static IEnumerable<string> FailuresOf(ResourceStatus resource, AwaitedStorage goal) => resource.Failures
+        .Where(failure => goal.Awaits(resource.Name, failure.Node)).Select(failure => Describe(resource, failure));
 
     private IEnumerable<string> Staying(IEnumerable<InstanceStatus> instances, string operation) =>
         from instance in instances

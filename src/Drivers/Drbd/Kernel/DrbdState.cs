@@ -32,6 +32,11 @@ internal sealed record DrbdState(
         && Disks.All(disk => disk.State == "Inconsistent")
         && Replications.All(peer => peer.State == "Established" && (peer.IsClient || peer.PeerDisk == "Inconsistent"));
 
+    /// <summary>Whether it has no complete data, and reaches no other disk.</summary>
+    public bool IsBlankAndAlone => Disks.Count > 0 && Disks.All(disk => disk.State == "Inconsistent") && !ReachesADisk;
+
+    public bool ReachesADisk => Replications.Any(peer => peer.IsAgreed && peer.PeerDisk != "Diskless");
+
     /// <summary>
     /// Whether it has met no peer since its start, and one may have written on without it. Promoted, it would have that
     /// peer fenced and continue with old data.
@@ -148,6 +153,8 @@ internal sealed record DrbdReplication(
     public bool IsPaused => State.StartsWith("Paused", StringComparison.Ordinal);
 
     public bool IsCurrent => PeerDisk == "UpToDate";
+
+    public bool IsBehind => PeerDisk is "Inconsistent" or "Outdated" or "Diskless";
 
     public bool IsComparison => State.StartsWith("Verify", StringComparison.Ordinal);
 

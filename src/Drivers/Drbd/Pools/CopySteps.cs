@@ -23,8 +23,9 @@ internal enum CopyStep
 /// <summary>Decides from a pool's contents alone what a copy lacks, so any step may be interrupted. Pure.</summary>
 internal static class CopySteps
 {
+    /// <summary>Without a size, only a copy that exists is taken.</summary>
     /// <exception cref="ResourceActionException">It does not fit, or its name is taken.</exception>
-    public static IReadOnlyList<CopyStep> Missing(PoolContents pool, string volume, long sizeMiB)
+    public static IReadOnlyList<CopyStep> Missing(PoolContents pool, string volume, long? sizeMiB)
     {
         var metadata = pool.Parts.GetValueOrDefault(PoolContents.MetadataOf(volume));
         if (pool.Parts.ContainsKey(volume))
@@ -38,7 +39,8 @@ internal static class CopySteps
             };
         }
 
-        RequireRoom(pool, volume, sizeMiB);
+        RequireRoom(pool, volume, sizeMiB
+            ?? throw new ResourceActionException($"a new copy of {volume} needs the pool on the other host"));
         return
         [
             metadata is null ? CopyStep.AllocateMetadata : CopyStep.DiscardMetadata,

@@ -15,7 +15,7 @@ internal sealed class LocalPool(string name, IStatePublisher state)
     /// <summary>Space that was found free must still be so when it is taken.</summary>
     private static readonly ConcurrentDictionary<string, SemaphoreSlim> Turns = [];
 
-    /// <summary>What each pool held at the end of its last turn, so that many starts share one report of LVM.</summary>
+    /// <summary>The last report of LVM on each pool, which starts share without waiting for a turn.</summary>
     private static readonly ConcurrentDictionary<string, (PoolContents Contents, long Time)> Settled = [];
 
     private static readonly TimeSpan SettledFor = TimeSpan.FromMinutes(1);
@@ -84,34 +84,32 @@ internal sealed class LocalPool(string name, IStatePublisher state)
         await Lvm.RunAsync(deadline, "vgcreate", $"--physicalextentsize={PoolContents.ExtentMiB}m", Group, disk);
     }
 
+    /// <summary>Returns what a volume's start has to know, and activates the pool's logical volumes.</summary>
+    public async Task<PoolContents> SurveyAsync(string volume, CancellationToken deadline) =>
+        Known(volume) ?? await InTurnAsync(
+            async () => Known(volume) ?? Settle(await ActivateAsync(await RequireAsync(deadline), deadline)), deadline);
+
     /// <summary>Makes a volume's copy ready for DRBD; returns whether it is a new one.</summary>
     /// <remarks>Without a size, only a copy that exists is taken.</remarks>
-    public async Task<bool> ProvideAsync(string volume, long? newMiB, int minor, CancellationToken deadline)
-    {
-        return !IsReady() && await ChangeAsync(ProvideAsync, IsReady, deadline);
-
-        bool IsReady() => Settled.TryGetValue(name, out var last) && Stopwatch.GetElapsedTime(last.Time) < SettledFor
-            && last.Contents.HasFinished(volume)
-            && File.Exists(PathOf(name, volume)) && File.Exists(PathOf(name, PoolContents.MetadataOf(volume)));
-
-        async Task<bool> ProvideAsync(PoolContents contents)
+    public Task<bool> ProvideAsync(string volume, long? newMiB, int minor, CancellationToken deadline) => ChangeAsync(
+        async contents =>
         {
-            var sizeMiB = newMiB ?? contents.Parts.GetValueOrDefault(volume)?.SizeMiB
-                ?? throw new ResourceActionException($"a new copy of {volume} needs the pool on the other host");
-            var steps = CopySteps.Missing(contents, volume, sizeMiB);
-            if (contents.Parts.Keys.Any(part => !File.Exists(PathOf(name, part))))
+            var steps = CopySteps.Missing(contents, volume, newMiB);
+            if (steps.Count > 0)
             {
-                await Lvm.RunAsync(deadline, "vgchange", "--activate=y", Group);
+                // If a step is interrupted, an earlier report must not pass the copy as finished.
+                Settle(contents.Without(volume));
             }
 
+            await ActivateAsync(contents, deadline);
             foreach (var step in steps)
             {
-                await TakeAsync(step, volume, sizeMiB, minor, deadline);
+                await TakeAsync(step, volume, newMiB ?? contents.SizeOf(volume), minor, deadline);
             }
 
             return steps.Count > 0;
-        }
-    }
+        },
+        deadline);
 
     /// <summary>Enlarges a copy by space that is erased first, since DRBD may take it at any time afterwards.</summary>
     public async Task GrowAsync(string volume, long sizeMiB, Action<string> progress, CancellationToken deadline)
@@ -212,31 +210,54 @@ internal sealed class LocalPool(string name, IStatePublisher state)
             : Drbdmeta.RunAsync(deadline, "--force", $"{minor}", "v08", device, "flex-external", "create-md");
     }
 
-    private Task<bool> ChangeAsync(Func<PoolContents, Task<bool>> change, CancellationToken deadline) =>
-        ChangeAsync(change, () => false, deadline);
+    /// <summary>Returns the last report if it is recent, and the volume's devices are as it says.</summary>
+    private PoolContents? Known(string volume) =>
+        Settled.TryGetValue(name, out var last) && Stopwatch.GetElapsedTime(last.Time) < SettledFor
+        && Array.TrueForAll(
+            [volume, PoolContents.MetadataOf(volume)],
+            part => last.Contents.Parts.ContainsKey(part) == File.Exists(PathOf(name, part)))
+            ? last.Contents
+            : null;
 
-    private async Task<bool> ChangeAsync(
-        Func<PoolContents, Task<bool>> change, Func<bool> isNeedless, CancellationToken deadline)
+    private PoolContents Settle(PoolContents contents)
+    {
+        Settled[name] = (contents, Stopwatch.GetTimestamp());
+        return contents;
+    }
+
+    private async Task<PoolContents> RequireAsync(CancellationToken deadline) => await ReadAsync(deadline)
+        ?? throw new ResourceActionException(Outcome.FailedHere, $"the disk of the pool {name} is missing");
+
+    private async Task<PoolContents> ActivateAsync(PoolContents contents, CancellationToken deadline)
+    {
+        if (contents.Parts.Keys.Any(part => !File.Exists(PathOf(name, part))))
+        {
+            await Lvm.RunAsync(deadline, "vgchange", "--activate=y", Group);
+        }
+
+        return contents;
+    }
+
+    private Task<bool> ChangeAsync(Func<PoolContents, Task<bool>> change, CancellationToken deadline) => InTurnAsync(
+        async () =>
+        {
+            var hasChanged = await change(Settle(await RequireAsync(deadline)));
+            if (hasChanged)
+            {
+                Settle(await RequireAsync(deadline));
+            }
+
+            return hasChanged;
+        },
+        deadline);
+
+    private async Task<T> InTurnAsync<T>(Func<Task<T>> work, CancellationToken deadline)
     {
         var turn = Turns.GetOrAdd(name, _ => new(1));
         await turn.WaitAsync(deadline);
         try
         {
-            if (isNeedless())
-            {
-                return false;
-            }
-
-            Settled.TryRemove(name, out _);
-            var contents = await ReadAsync(deadline)
-                ?? throw new ResourceActionException(Outcome.FailedHere, $"the disk of the pool {name} is missing");
-            var hasChanged = await change(contents);
-            if ((hasChanged ? await ReadAsync(deadline) : contents) is { } settled)
-            {
-                Settled[name] = (settled, Stopwatch.GetTimestamp());
-            }
-
-            return hasChanged;
+            return await work();
         }
         finally
         {

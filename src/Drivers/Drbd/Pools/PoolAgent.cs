@@ -52,7 +52,10 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
             case ResourceAction.Stop:
                 started.Remove();
                 pool.Publish(null);
-                return new(Outcome.Ok, ResourceState.Stopped) { Attributes = [ResourceProblem.Attribute(name, null)] };
+                return new(Outcome.Ok, ResourceState.Stopped)
+                {
+                    Attributes = [ResourceProblem.Attribute(name, null), PeerCopy.Lost(name, null)],
+                };
             case ResourceAction.Start:
                 var own = PoolSpec.Read(name, operation.Parameters).Hosts
                     .FirstOrDefault(host => host.Node == operation.Node)
@@ -103,7 +106,10 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
         try
         {
             // LVM cannot be killed while it waits for a dying disk, so the wait ends without it.
-            if (await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline) is { } contents)
+            var contents = await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline);
+            var mirrored = contents is null ? MirrorRecord.VolumesIn(parts.DataFolder) : null;
+            setup.State.Publish(PeerCopy.Lost(name, mirrored));
+            if (contents is not null)
             {
                 var peer = PoolSpec.Read(name, operation.Parameters).Hosts.First(host => host.Node != operation.Node);
                 return await WrongDiskAsync(pool, operation, deadline).WaitAsync(operation.Timeout / 4, deadline)

@@ -38,8 +38,8 @@ internal static class PoolCatalogue
             ReportsCopies = true,
         },
         Summary = "A replicated disk in a pool, which appears as /dev/microkernel/NAME.",
-        Description = "A clone that runs with its pool. The first start allocates the space, a DRBD minor and a port. "
-            + "Stopping or deleting the resource keeps the data.",
+        Description = "A clone that runs with its pool. It gets a DRBD minor and a port at its first start, and its "
+            + "space in the background. Stopping or deleting the resource keeps the data.",
         Parameters =
         {
             Required(Text("pool", "Name of the drbd:pool resource.")),
@@ -47,6 +47,11 @@ internal static class PoolCatalogue
             Select("file-system", "Created on a new volume, and grown with it.", "none", "ext4"),
             Text("image", "Path of a raw, qcow2, VMDK or VHDX image on the source node, to fill a new volume."),
             Text("source", "The node that fills a new volume. Default: the pool's first node by name."),
+            new Parameter
+            {
+                Name = "create-alone", Type = ParameterType.Boolean, DefaultValue = "false",
+                Summary = "Whether the source fills a new volume without the other node, which copies it later.",
+            },
             Select(
                 "promoted-by", "cluster: the clone is promotable. guest: it is not, and libvirt:domain opens it.",
                 "cluster", "guest"),

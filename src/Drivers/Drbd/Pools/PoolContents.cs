@@ -39,9 +39,8 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
     public long NeededMiB(string volume, long sizeMiB) =>
         Math.Max(0, sizeMiB - SizeOf(volume)) + Math.Max(0, MetadataMiB(sizeMiB) - SizeOf(MetadataOf(volume)));
 
-    /// <summary>Returns whether a volume's copy is ready for DRBD.</summary>
-    public bool HasFinished(string volume) =>
-        Parts.ContainsKey(volume) && Parts.GetValueOrDefault(MetadataOf(volume)) is { IsUnfinished: false };
+    public PoolContents Without(string volume) =>
+        this with { Parts = Parts.ExceptBy([volume, MetadataOf(volume)], part => part.Key).ToDictionary() };
 
     public long SizeOf(string part) => Parts.GetValueOrDefault(part)?.SizeMiB ?? 0;
 

@@ -10,6 +10,9 @@ internal enum CreationStep
     /// <summary>Records an attempt, declares both blank copies equal, and fills them.</summary>
     Begin,
 
+    /// <summary>Records an attempt, declares this copy the one that counts, and fills it.</summary>
+    BeginAlone,
+
     /// <summary>Fills it again after an interruption.</summary>
     Repeat,
 
@@ -33,14 +36,21 @@ internal static class CreationPolicy
     /// <param name="noted">On this host's disk: nothing, or its last attempt.</param>
     /// <param name="state">What DRBD reported before those were read.</param>
     /// <param name="isSource">Whether this host is declared to fill it.</param>
-    public static CreationStep Next(string stored, string noted, DrbdState state, bool isSource) => state switch
-    {
-        { IsNewEverywhere: true } when stored == Filled => CreationStep.ReportLoss,
-        { IsNewEverywhere: true } when isSource => CreationStep.Begin,
-        { IsUpToDate: false } => CreationStep.Wait,
-        // Version 0.2.0 stored nothing, and its copies became up to date only when they were filled.
-        _ when stored is "" or Filled || noted == Completed(stored) => CreationStep.Finish,
-        { IsInSync: true } when noted == stored => CreationStep.Repeat,
-        _ => CreationStep.Wait,
-    };
+    /// <param name="mayBeAlone">Whether it is declared to do so without the other copy.</param>
+    public static CreationStep Next(
+        string stored, string noted, DrbdState state, bool isSource, bool mayBeAlone = false) => state switch
+        {
+            { IsNewEverywhere: true } when stored == Filled => CreationStep.ReportLoss,
+            { IsNewEverywhere: true } when isSource => CreationStep.Begin,
+            { IsBlankAndAlone: true } when isSource && mayBeAlone && stored != Filled && !IsCompleted(noted) =>
+                CreationStep.BeginAlone,
+            { IsUpToDate: false } => CreationStep.Wait,
+            // Version 0.2.0 stored nothing, and its copies became up to date only when they were filled.
+            _ when stored is "" or Filled || noted == Completed(stored) => CreationStep.Finish,
+            _ when noted == stored && (state.IsInSync || (mayBeAlone && state.Replications.All(one => one.IsBehind))) =>
+                CreationStep.Repeat,
+            _ => CreationStep.Wait,
+        };
+
+    private static bool IsCompleted(string noted) => noted.EndsWith(Completed(""), StringComparison.Ordinal);
 }

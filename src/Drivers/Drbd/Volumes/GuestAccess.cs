@@ -82,8 +82,7 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
     }
 
     public void Withdraw() => Array.ForEach(
-        [PathOf("hook"), PathOf("open"), PathOf("shared"), PathOf("guest"), PathOf("obstacle"), PathOf("copy")],
-        File.Delete);
+        ["hook", "open", "shared", "guest", "obstacle", "copy", "copyless"], suffix => File.Delete(PathOf(suffix)));
 
     /// <summary>Forbids a second primary, even if the peer has allowed it: DRBD passes that setting on.</summary>
     public async Task ForbidSecondPrimaryAsync(CancellationToken deadline)

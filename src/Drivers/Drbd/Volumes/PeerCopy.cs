@@ -13,6 +13,18 @@ internal sealed class PeerCopy(IEnumerable<NodeFacts> nodes, string peer)
     /// <summary>The attribute of a driver that erases new space, and waits for a volume's first content.</summary>
     public static AttributeChange Erases(string pool) => new() { Name = $"erases:{pool}", Value = "true" };
 
+    /// <summary>The attribute of a pool without its disk: "disk", then the volumes that it vouches for.</summary>
+    public static AttributeChange Lost(string pool, IEnumerable<string>? mirrored) =>
+        new() { Name = $"lost:{pool}", Value = mirrored is null ? "" : string.Join(' ', mirrored.Prepend("disk")) };
+
+    /// <summary>Whether the peer runs the pool and has no copy of a volume, so that it cannot write to it.</summary>
+    public bool IsGone(VolumeSpec volume) =>
+        nodes.Any(node => node.Name == peer && node.Online) && DeviceMiB(volume.Name) is null
+        && (StoredIn(volume.Pool) is { } stored ? !stored.ContainsKey(volume.Name) : LossOf(volume.Pool).Length > 0);
+
+    /// <summary>Whether the peer has lost its disk, and knows that it had no write which this host lacks.</summary>
+    public bool VouchesFor(VolumeSpec volume) => IsGone(volume) && LossOf(volume.Pool).Skip(1).Contains(volume.Name);
+
     public bool IsErasing(string pool) => Reported(Erases(pool).Name) is not null;
 
     public void RequireErasing(string pool)
@@ -31,6 +43,9 @@ internal sealed class PeerCopy(IEnumerable<NodeFacts> nodes, string peer)
     /// <summary>Returns the volumes that the peer stores and does not run, which nothing would copy.</summary>
     public IEnumerable<string> StoppedIn(string pool) =>
         StoredIn(pool)?.Keys.Where(volume => DeviceMiB(volume) is null) ?? [];
+
+    private string[] LossOf(string pool) =>
+        Reported(Lost(pool, null).Name)?.Split(' ', StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     private Dictionary<string, long>? StoredIn(string pool) =>
         Reported($"pool:{pool}") is [_, ..] text ? PoolContents.VolumesIn(text) : null;

@@ -31,6 +31,8 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
 
     public VolumeCreation Creation { get; } = new(volume.Name, parts, setup.Session);
 
+    public CopyAllocation Allocation => new(Volume, parts, setup);
+
     public static string DeviceOf(DrbdResource resource) => resource.Spec.Hosts[0].Volumes[0].Device;
 
     /// <summary>Notes that drbdadm has reset the limits of the resync.</summary>
@@ -41,6 +43,18 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     {
         var attributes = seen.Attributes.ToDictionary(one => one.Name.Split(':')[0]);
         attributes["volume"] = new() { Name = $"volume:{resource.Name}" };
+        if (resource.WasAllocating)
+        {
+            var allocation = new VolumeTasks(Volume, new("Secondary", [], [], [], [])) { IsAllocating = true };
+            Start(allocation, resource);
+            attributes["progress"].Value = "0 allocating";
+            attributes["problem"] = ResourceProblem.Attribute(resource.Name, ProblemOf(allocation));
+            return new(Outcome.Ok, ResourceState.Started, "allocating its copy")
+            {
+                Attributes = [.. attributes.Values],
+            };
+        }
+
         if (resource.Last is not { } state)
         {
             return seen with { Attributes = [.. attributes.Values] };
@@ -198,6 +212,12 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
         var peer = PeerCopy.Of(resource);
         switch (tasks.Next)
         {
+            // The look that has asked for it may be older than its end.
+            case VolumeTask.Allocate when Allocation.IsPending:
+                await Allocation.AllocateAsync(peer, MinorOf(resource), ended);
+                await replication.ConfigureAsync(resource, parts.LocalNodeOf(resource), ended);
+                Allocation.End();
+                break;
             case VolumeTask.EndSharing:
                 await new GuestAccess(parts, resource).ForbidSecondPrimaryAsync(ended);
                 _wasConnected = false;

@@ -62,6 +62,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         {
             _running.TryRemove(name, out _);
             await running.DisposeAsync();
+            running.Allocation.End();
             var stopped = await replication.ExecuteAsync(operation, resource, cancellationToken);
             new GuestAccess(parts, resource).Withdraw();
             File.Delete($"{LinkFolder}/{name}");
@@ -103,6 +104,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
         await _numbers.ReleaseAsync(name, deadline);
         await new VolumeCreation(name, parts, setup.Session).ForgetAsync(deadline);
+        await new MirrorRecord(parts.DataFolder, name).RemoveAsync(deadline);
         await new LocalPool(pool, setup.State).DestroyAsync(name, deadline);
         parts.Records.Record(name, Finding.None);
     }
@@ -111,7 +113,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         VolumeSpec volume, ResourceOperation start, CancellationToken deadline)
     {
         var node = start.Node;
-        var (name, poolName, sizeMiB) = volume;
+        var (name, poolName, _) = volume;
         var pool = PoolSpec.Read(poolName, StartedParameters.OfPool(parts, poolName).Read()
             ?? throw new ResourceActionException(
                 $"the pool {poolName} does not run on {node}: order and colocate {name} with it"));
@@ -128,16 +130,9 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         }
 
         var number = await _numbers.TakeAsync(name, deadline);
-        var creation = new VolumeCreation(name, parts, setup.Session);
-        await creation.PrepareAsync(deadline);
+        await new VolumeCreation(name, parts, setup.Session).PrepareAsync(deadline);
         var peer = new PeerCopy(start.Nodes, pool.Hosts.First(host => host.Node != node).Node);
-        var newMiB = peer.SizeOfNewCopy(volume) ?? (creation.IsPending ? sizeMiB : null);
-        if (await new LocalPool(poolName, setup.State)
-            .ProvideAsync(name, newMiB, VolumeSpec.FirstMinor + number, deadline) && newMiB is { } allocatedMiB)
-        {
-            await creation.TryEraseAsync(volume.Disk, allocatedMiB, start.Timeout / 4, deadline);
-        }
-
+        await new CopyAllocation(volume, parts, setup).PrepareAsync(peer, deadline);
         var hostName = await File.ReadAllTextAsync("/proc/sys/kernel/hostname", deadline);
         var values = volume.Replication(pool, number, node, hostName.Trim());
         Directory.CreateDirectory(LinkFolder);

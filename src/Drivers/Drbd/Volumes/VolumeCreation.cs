@@ -7,6 +7,8 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 /// <summary>Gives a new volume its first content, and keeps both hosts from using it before.</summary>
 internal sealed class VolumeCreation(string name, DrbdParts parts, IDriverSession session)
 {
+    private static readonly TimeSpan UnmapPatience = TimeSpan.FromMinutes(1);
+
     private readonly StoredText _stored = new(session, $"content/{name}");
 
     /// <summary>Whether it may lack its content. A file, so that a restarted driver knows without the store.</summary>
@@ -31,9 +33,9 @@ internal sealed class VolumeCreation(string name, DrbdParts parts, IDriverSessio
     }
 
     /// <summary>Erases a copy that DRBD has never had, if its disk is quick at that. DRBD would be slower.</summary>
-    public async Task TryEraseAsync(string disk, long sizeMiB, TimeSpan patience, CancellationToken deadline)
+    public async Task TryEraseAsync(string disk, long sizeMiB, CancellationToken deadline)
     {
-        if (IsPending && await Eraser.TryUnmapAsync(disk, sizeMiB, patience, deadline))
+        if (IsPending && await Eraser.TryUnmapAsync(disk, sizeMiB, UnmapPatience, deadline))
         {
             await ErasingOn(session.Node).WriteAsync($"{sizeMiB}", deadline);
         }
@@ -62,20 +64,30 @@ internal sealed class VolumeCreation(string name, DrbdParts parts, IDriverSessio
         // One that is in use has its content, whatever a restored store says.
         var step = !IsPending && tasks.State.IsUpToDate
             ? CreationStep.Finish
-            : CreationPolicy.Next(attempt, noted, tasks.State, tasks.IsSource);
+            : CreationPolicy.Next(attempt, noted, tasks.State, tasks.IsSource, tasks.Volume.CreatesAlone);
         if (tasks.State.IsNewEverywhere && !IsPending)
         {
             WholeFile.Write(PendingMark, "");
         }
 
-        if (step is CreationStep.Begin or CreationStep.Repeat)
+        if (step is CreationStep.Begin or CreationStep.BeginAlone or CreationStep.Repeat)
         {
             Last = CreationStep.Wait;
-            PeerCopy.Of(resource).RequireErasing(tasks.Volume.Pool);
+            if (tasks.State.ReachesADisk)
+            {
+                PeerCopy.Of(resource).RequireErasing(tasks.Volume.Pool);
+            }
+
             var content = await FirstContent.PrepareAsync(tasks.Volume, tasks.DeviceMiB, ended);
             progress("0 erasing");
-            content.IsErased = step == CreationStep.Begin && await AreBothErasedAsync(resource, tasks.DeviceMiB, ended);
-            attempt = step == CreationStep.Begin ? await BeginAsync(ended) : attempt;
+            if (step != CreationStep.Repeat)
+            {
+                var isAlone = step == CreationStep.BeginAlone;
+                var nodes = isAlone ? [resource.Node] : resource.Spec.Hosts.Select(host => host.Node);
+                content.IsErased = await AreErasedAsync(nodes, tasks.DeviceMiB, ended);
+                attempt = await BeginAsync(resource, isAlone, ended);
+            }
+
             await FillAsync(content, resource, progress, ended);
             Note(CreationPolicy.Completed(attempt));
             step = CreationStep.Finish;
@@ -101,16 +113,18 @@ internal sealed class VolumeCreation(string name, DrbdParts parts, IDriverSessio
     /// <summary>Holds how many MiB of a node's new copy are zeros.</summary>
     private StoredText ErasingOn(string node) => new(session, $"erased/{name}/{node}");
 
-    private async Task<bool> AreBothErasedAsync(DrbdResource resource, long sizeMiB, CancellationToken ended) =>
-        (await Task.WhenAll(resource.Spec.Hosts.Select(host => ErasingOn(host.Node).ReadAsync(ended))))
+    private async Task<bool> AreErasedAsync(IEnumerable<string> nodes, long sizeMiB, CancellationToken ended) =>
+        (await Task.WhenAll(nodes.Select(node => ErasingOn(node).ReadAsync(ended))))
         .All(erased => erased == $"{sizeMiB}");
 
-    private async Task<string> BeginAsync(CancellationToken ended)
+    private async Task<string> BeginAsync(DrbdResource resource, bool isAlone, CancellationToken ended)
     {
         var attempt = $"{Guid.NewGuid():N}";
         Note(attempt);
         await _stored.WriteAsync(attempt, ended);
-        await DrbdParts.Drbdadm.RunAsync(ended, "new-current-uuid", "--clear-bitmap", $"{name}/0");
+        await (isAlone
+            ? parts.LocalNodeOf(resource).DeclareNewestAsync(ended)
+            : DrbdParts.Drbdadm.RunAsync(ended, "new-current-uuid", "--clear-bitmap", $"{name}/0"));
         return attempt;
     }
 

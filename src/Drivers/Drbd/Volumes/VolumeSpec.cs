@@ -16,6 +16,9 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
 
     public string? Source { get; init; }
 
+    /// <summary>Whether the source fills it without waiting for the other copy.</summary>
+    public bool CreatesAlone { get; init; }
+
     public bool IsForGuest { get; init; }
 
     public TimeSpan? VerifyInterval { get; init; }
@@ -36,6 +39,7 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
             HasFileSystem = reader.OneOf("file-system", "none", "ext4") == "ext4",
             Image = reader.Text("image"),
             Source = reader.Text("source"),
+            CreatesAlone = reader.Flag("create-alone") is true,
             IsForGuest = reader.OneOf("promoted-by", "cluster", "guest") == "guest",
             VerifyInterval = SpecReader.ReadVerifyInterval(reader),
             SuspectTakesOver = SpecReader.ReadSuspectTakesOver(reader),

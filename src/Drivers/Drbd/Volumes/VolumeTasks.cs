@@ -7,6 +7,9 @@ internal enum VolumeTask
 {
     None,
 
+    /// <summary>Makes the copy that the start has not found, and brings DRBD up on it.</summary>
+    Allocate,
+
     /// <summary>Forbids a second primary again: a returning peer with another setting would be refused.</summary>
     EndSharing,
 
@@ -31,6 +34,8 @@ internal enum VolumeTask
 /// <param name="State">What DRBD reports.</param>
 internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 {
+    public bool IsAllocating { get; init; }
+
     public bool IsSource { get; init; }
 
     /// <summary>Whether the store is known to say that it has its content.</summary>
@@ -64,10 +69,12 @@ internal sealed record VolumeTasks(VolumeSpec Volume, DrbdState State)
 
     public VolumeTask Next => State switch
     {
+        _ when IsAllocating => VolumeTask.Allocate,
         _ when MayBeShared && !IsConnected => VolumeTask.EndSharing,
         _ when State.Disks.Any(disk => disk.IsLost) => VolumeTask.Refill,
         _ when NewLimits is not null => VolumeTask.LimitResync,
         { IsNewEverywhere: true } => VolumeTask.Create,
+        { IsBlankAndAlone: true } when IsSource && Volume.CreatesAlone && !IsCreated => VolumeTask.Create,
         { IsUpToDate: true } when !IsCreated => VolumeTask.Create,
         _ when CanGrow && Math.Max(CopyMiB, DeviceMiB) < Volume.SizeMiB => VolumeTask.GrowCopy,
         { IsPrimary: true, IsInSync: true } when DeviceMiB < Volume.SizeMiB => VolumeTask.GrowDevice,

@@ -46,6 +46,7 @@ internal sealed class RevertGuestSteps(Job job, JobCalls calls) : JobSteps
 
         var plan = await GuestReversion.PlanAsync(guest, job.Spec.RevertGuest.Backup, storage, new JobReader(calls));
         job.Spec.RevertGuest.Backup = plan.Backup;
+        job.Notes.Add(Storage.NotesOn(plan.Volumes).Select(note => new JobNote { Message = note }));
         job.Checkpoint = new JobCheckpoint
         {
             Created = guest.Metadata.Created,

@@ -26,7 +26,8 @@ internal static class NewGuest
 
         var pools = recipe.Disks.Select((disk, index) => storage.PoolNamed(disk.Pool, $"disks[{index}].pool").Name);
         var nodes = GuestObjects.NodesOf(storage, pools, "disks");
-        storage.RequireDriver("libvirt", nodes);
+        var running = storage.PoolNamed(recipe.Disks[0].Pool).RequireServing().Running;
+        storage.RequireDriver("libvirt", running);
         objects.AddRange(GuestObjects.Hosts(storage.All, nodes));
         foreach (var (volume, disk) in volumes.Zip(recipe.Disks))
         {
@@ -39,8 +40,8 @@ internal static class NewGuest
         }
 
         storage.RequireNew(objects, recipe.Reuse);
-        storage.RequireRoom(objects, "disks");
-        if (await GuestHardware.FixAsync(recipe.Name, parameters, nodes, cluster, cancellation))
+        storage.Accommodate(objects, "disks");
+        if (await GuestHardware.FixAsync(recipe.Name, parameters, running, cluster, cancellation))
         {
             parameters.TryAdd("profile", "linux");
             parameters["sleep"] = "false";

@@ -15,7 +15,7 @@ internal static class NewVolume
         var name = Storage.CheckName(recipe.Name);
         V1.Object[] objects = [.. StorageObjects.Volume(name, ParametersOf(recipe)), .. UsersOf(recipe)];
         storage.RequireNew(objects, recipe.Reuse);
-        storage.RequireRoom(objects);
+        storage.Accommodate(objects);
         if (recipe.HasDirectory)
         {
             RequireUnused(recipe.Directory.TrimEnd('/'), storage);
@@ -23,7 +23,7 @@ internal static class NewVolume
 
         if (recipe.HasIscsiInitiators)
         {
-            storage.RequireDriver("iscsi", storage.PoolNamed(recipe.Pool).Nodes);
+            storage.RequireDriver("iscsi", storage.PoolNamed(recipe.Pool).Running);
         }
 
         if (recipe.HasNfsClients && NfsAgents.SelectMany(storage.OfAgent).FirstOrDefault() is { } other)

@@ -34,7 +34,7 @@ public static class RecipeBook
                 made.Metadata.Revision = Defaults.CreateOnlyRevision;
             }
 
-            return new() { Objects = { objects }, Notes = { notes } };
+            return new() { Objects = { objects }, Notes = { notes, Storage.NotesOn(objects) } };
         }
         catch (MistakeException e)
         {

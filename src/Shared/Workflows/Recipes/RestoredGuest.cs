@@ -18,8 +18,8 @@ internal static class RestoredGuest
     public static async Task<List<V1.Object>> ExpandAsync(
         RestoredGuestRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
     {
-        var pool = storage.PoolNamed(recipe.Pool);
-        storage.RequireDriver("libvirt", pool.Nodes);
+        var pool = storage.PoolNamed(recipe.Pool).RequireServing();
+        storage.RequireDriver("libvirt", pool.Running);
         var (node, backup) = await GuestBackups.FindAsync(recipe.Backup, pool, cluster, cancellation);
         var name = Storage.CheckName(recipe.Name.Length > 0 ? recipe.Name : backup.Guest);
         var parameters = ParametersOf(recipe, backup, name);
@@ -33,7 +33,7 @@ internal static class RestoredGuest
                 "Put the guest back with 'mkctl vm revert', restore a copy with --name, or destroy the old data.");
         }
 
-        await GuestHardware.FixAsync(name, parameters, pool.Nodes, cluster, cancellation, backup.Parameters);
+        await GuestHardware.FixAsync(name, parameters, pool.Running, cluster, cancellation, backup.Parameters);
         var objects = GuestObjects.Guest(name, parameters).Concat(GuestObjects.Hosts(storage.All, pool.Nodes)).ToList();
         var images = new HostImages(cluster, pool);
         foreach (var (volume, saved) in volumes.Zip(GuestObjects.VolumesOf(backup.Parameters)))
@@ -43,7 +43,7 @@ internal static class RestoredGuest
         }
 
         storage.RequireNew(objects, mayReuse: false);
-        storage.RequireRoom(objects, "pool");
+        storage.Accommodate(objects, "pool");
         return objects;
     }
 

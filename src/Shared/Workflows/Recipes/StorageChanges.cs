@@ -19,8 +19,10 @@ internal static class StorageChanges
             throw Mistakes.Invalid("size", recipe.Size, $"at least {allocatedMiB}M: a volume cannot shrink");
         }
 
+        pool.RequireWhole();
         volume.Resource.Parameters["size"] = recipe.Size;
-        storage.RequireRoom([volume]);
+        volume.Resource.Parameters.Remove(StorageObjects.CreateAlone);
+        storage.Accommodate([volume]);
         return [volume];
     }
 
@@ -43,7 +45,7 @@ internal static class StorageChanges
                 && used[free.Length..] is "" or [>= 'a' and <= 'z']));
         V1.Object[] objects = [.. StorageObjects.Volume(volume, disk), .. GuestObjects.Uses(name, volume)];
         storage.RequireNew(objects, recipe.Reuse);
-        storage.RequireRoom(objects);
+        storage.Accommodate(objects);
         guest.Resource.Parameters["volumes"] += $",{volume}";
         return [.. objects, guest];
     }

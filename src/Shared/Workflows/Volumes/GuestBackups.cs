@@ -42,7 +42,7 @@ public static class GuestBackups
             throw Mistakes.Invalid("backup", path, "an absolute path");
         }
 
-        var found = await ListAsync(path, pool.Nodes, cluster, cancellation);
+        var found = await ListAsync(path, pool.Serving, cluster, cancellation);
         return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
         {
             [] => throw Mistakes.NotFound(

@@ -18,8 +18,7 @@ internal sealed record GuestReversion(string Backup, List<V1.Object> Volumes, Di
     {
         var pools = GuestObjects.VolumesOf(guest)
             .Select(name => storage.PoolNamed(Storage.PoolOf(storage.Find("volume", StorageObjects.VolumeAgent, name))))
-            .ToList();
-        pools.ForEach(pool => pool.RequireWhole());
+            .Select(pool => pool.RequireServing()).ToList();
         var (node, backup) = await GuestBackups.FindAsync(path, pools[0], cluster, CancellationToken.None);
         if (backup.Guest != guest.InstanceName())
         {
@@ -40,7 +39,7 @@ internal sealed record GuestReversion(string Backup, List<V1.Object> Volumes, Di
         }
 
         storage.RequireNew(volumes, mayReuse: false);
-        storage.RequireRoom(volumes, "backup");
+        storage.Accommodate(volumes, "backup");
         var parameters = OfDisks.ToDictionary(name => name, name => backup.Parameters.GetValueOrDefault(name, ""));
         parameters["volumes"] = string.Join(',', hasState ? names[..^1] : names);
         parameters["state-volume"] = hasState ? names[^1] : "";

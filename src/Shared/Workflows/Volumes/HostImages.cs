@@ -11,7 +11,7 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
     public async Task<string> FindAsync(string path, long diskMiB, bool mustBoot, CancellationToken cancellation)
     {
         var refusals = new List<string>();
-        foreach (var node in pool.Nodes.OrderBy(node => node != pool.Status.Node))
+        foreach (var node in pool.Serving.OrderBy(node => node != pool.Status.Node))
         {
             var request = Request(node, path);
             if (mustBoot)
@@ -56,7 +56,7 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
 
     public async Task RequireEverywhereAsync(string field, string path, CancellationToken cancellation)
     {
-        foreach (var node in pool.Nodes)
+        foreach (var node in pool.Running)
         {
             await MeasureAsync(field, node, path, cancellation);
         }

@@ -17,6 +17,12 @@ public sealed record Pool(V1.Object Declared, GetStatusResponse Status)
             .Where(node => Declared.Resource.Parameters.ContainsKey($"on.{node}.address")),
     ];
 
+    /// <summary>The nodes on which it runs with its disk.</summary>
+    public IReadOnlyList<string> Serving => [.. Nodes.Where(node => On(node) is not null)];
+
+    /// <summary>The nodes on which it runs, with or without its disk.</summary>
+    public IReadOnlyList<string> Running => [.. Nodes.Where(node => On(node) is not null || RunsOn(node))];
+
     /// <summary>The volumes of which a node has a copy, whether they are declared or not.</summary>
     public IEnumerable<string> Stored => Nodes.SelectMany(node => On(node)?.Volumes.Keys ?? []).Distinct();
 
@@ -48,13 +54,39 @@ public sealed record Pool(V1.Object Declared, GetStatusResponse Status)
         }
     }
 
+    /// <exception cref="MistakeException">No node reports its half.</exception>
+    public Pool RequireServing()
+    {
+        if (Serving.Count == 0)
+        {
+            RequireWhole();
+        }
+
+        return this;
+    }
+
+    /// <summary>Has a new volume filled on one node, if the other's half is missing.</summary>
+    /// <exception cref="MistakeException">Its data is not new, or is to come from that other node.</exception>
+    public void ChooseSource(V1.Object volume)
+    {
+        var parameters = volume.Resource.Parameters;
+        if (Serving is not [var only] || Stored.Contains(volume.Name())
+            || parameters.GetValueOrDefault("source", only) != only)
+        {
+            RequireWhole();
+            return;
+        }
+
+        parameters["source"] = only;
+        parameters[StorageObjects.CreateAlone] = "true";
+    }
+
     /// <summary>Refuses volumes that do not fit. Those that are declared and not yet allocated count too.</summary>
     /// <param name="volumes">All volumes of the pool, as they are to be.</param>
     /// <param name="field">The field to blame.</param>
     public void RequireRoom(IReadOnlyList<V1.Object> volumes, string field)
     {
-        RequireWhole();
-        foreach (var node in Nodes)
+        foreach (var node in Serving)
         {
             var half = On(node)!;
             var needed = volumes.Sum(volume => Math.Max(

@@ -42,9 +42,15 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
         var goal = new AwaitedStorage { Pools = { byAgent[StorageObjects.PoolAgent].Select(pool => pool.Name()) } };
         goal.VolumeBytes.Add(
             byAgent[StorageObjects.VolumeAgent].ToDictionary(one => one.Name(), one => SizeOf(one) << 20));
+        goal.SingleCopies.Add(SingleCopiesOf(resources));
         goal.Users.Add(resources.Select(one => one.Name()).Except(goal.Pools).Except(goal.VolumeBytes.Keys));
         return new WaitRequest { Storage = goal };
     }
+
+    /// <summary>Returns what a person has to know about new volumes among some objects.</summary>
+    public static IEnumerable<string> NotesOn(IEnumerable<Object> objects) =>
+        SingleCopiesOf(objects).GroupBy(one => one.Value, one => one.Key).Select(volumes =>
+            $"Only {volumes.Key} has {string.Join(", ", volumes)} until the other side is back and has caught up.");
 
     public static List<VolumeCopy> CopiesOf(GetStatusResponse status, string volume) =>
     [
@@ -95,12 +101,18 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
         }
     }
 
-    /// <summary>Refuses new or changed volumes that do not fit into their pools.</summary>
-    public void RequireRoom(IEnumerable<Object> changed, string field = "size")
+    /// <summary>Fits new or changed volumes to what is there of their pools, or refuses them.</summary>
+    public void Accommodate(IEnumerable<Object> changed, string field = "size")
     {
-        foreach (var pool in changed.Where(o => o.Resource?.Agent == StorageObjects.VolumeAgent).GroupBy(PoolOf))
+        foreach (var volumes in changed.Where(o => o.Resource?.Agent == StorageObjects.VolumeAgent).GroupBy(PoolOf))
         {
-            PoolNamed(pool.Key).RequireRoom([.. pool.UnionBy(VolumesIn(pool.Key), volume => volume.Name())], field);
+            var pool = PoolNamed(volumes.Key);
+            foreach (var volume in volumes)
+            {
+                pool.ChooseSource(volume);
+            }
+
+            pool.RequireRoom([.. volumes.UnionBy(VolumesIn(pool.Name), volume => volume.Name())], field);
         }
     }
 
@@ -121,6 +133,11 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
             }
         }
     }
+
+    private static Dictionary<string, string> SingleCopiesOf(IEnumerable<Object> objects) => objects
+        .Where(one => one.Resource?.Agent == StorageObjects.VolumeAgent && one.Resource.Parameters.ContainsKey("source")
+            && one.Resource.Parameters.GetValueOrDefault(StorageObjects.CreateAlone) == "true")
+        .ToDictionary(one => one.Name(), one => one.Resource.Parameters["source"]);
 
     [GeneratedRegex(@"^(?!snapshot|pvmove)[A-Za-z0-9][A-Za-z0-9-]{0,31}\z")]
     private static partial Regex NameForm();

@@ -10,6 +10,9 @@ public static class StorageObjects
 {
     public const string PoolAgent = "drbd:pool", VolumeAgent = "drbd:volume";
 
+    /// <summary>The parameter with which a volume's source fills it without the other node.</summary>
+    public const string CreateAlone = "create-alone";
+
     private static readonly Duration Minute = Duration.FromTimeSpan(TimeSpan.FromMinutes(1));
 
     public static Object[] Pool(string name, IReadOnlyList<(string Node, string Disk, string Address)> hosts)

@@ -78,13 +78,7 @@ internal sealed class CreatePostgresCommand : CreateCommand
             recipe.Port = port;
         }
 
-        var answer = await RecipeCalls.AnswerAsync(session, new() { Postgres = recipe }, OptionOf, cancellation);
-        foreach (var note in answer.Notes)
-        {
-            session.Remark($"note: {note}");
-        }
-
-        return answer.Objects;
+        return await RecipeCalls.ExpandAsync(session, new() { Postgres = recipe }, OptionOf, cancellation);
     }
 
     private static RecipeHost HostOf(string text) => text.Split('=', 2) is [var node, var address]

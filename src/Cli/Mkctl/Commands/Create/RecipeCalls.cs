@@ -8,13 +8,21 @@ namespace Microkernel.Cli.Commands.Create;
 /// <summary>Has the cluster expand a recipe, or runs the same code here if it cannot.</summary>
 internal static class RecipeCalls
 {
-    /// <summary>Returns the objects of a recipe.</summary>
+    /// <summary>Returns the objects of a recipe, and shows its notes.</summary>
     /// <exception cref="CommandFailure">It has a mistake; <paramref name="optionOf"/> names its field.</exception>
     public static async Task<IReadOnlyList<V1.Object>> ExpandAsync(
-        CommandSession session, ExpandRequest request, Func<string, string> optionOf, CancellationToken ct) =>
-        (await AnswerAsync(session, request, optionOf, ct)).Objects;
+        CommandSession session, ExpandRequest request, Func<string, string> optionOf, CancellationToken ct)
+    {
+        var answer = await AnswerAsync(session, request, optionOf, ct);
+        foreach (var note in answer.Notes)
+        {
+            session.Remark($"note: {note}");
+        }
 
-    /// <summary>The same, with the whole answer.</summary>
+        return answer.Objects;
+    }
+
+    /// <summary>Returns the whole answer.</summary>
     public static async Task<ExpandResponse> AnswerAsync(
         CommandSession session, ExpandRequest request, Func<string, string> optionOf, CancellationToken cancellation)
     {

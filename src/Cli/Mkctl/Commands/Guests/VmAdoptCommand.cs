@@ -68,7 +68,7 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
             throw CommandFailure.Usage(_from.Name, source, string.Join(" or ", pool.Nodes));
         }
 
-        storage.RequireDriver("libvirt", pool.Nodes);
+        storage.RequireDriver("libvirt", pool.RequireServing().Running);
         var volumes = definition.Images.Select((_, index) => $"{name}-disk{index}").ToList();
         var parameters = definition.Parameters;
         parameters["volumes"] = string.Join(',', volumes);
@@ -80,7 +80,7 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
         }
 
         storage.RequireNew(objects, mayReuse: false);
-        storage.RequireRoom(objects);
+        storage.Accommodate(objects);
         return objects;
     }
 
