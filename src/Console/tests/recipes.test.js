@@ -98,11 +98,13 @@ test("a database is one row with its address, and its form asks for the recipe",
   const world = office();
   const database = { name: "pg", address: "10.1.4.164:5432" };
   const parts = [running("pg", ["vapp1", "vapp2"], { agent: "etcd:gateway", database }), running("pg-ip", ["vapp1"], { database })];
+  parts[0].instances[1].detail = "synchronous replica, lag 0 MB";
   world.status = status([node("vapp1"), node("vapp2")], parts);
   world.expand = ({ recipe }) => ({ mistakes: [{ field: "hosts", message: `${recipe.case} for ${recipe.value.clients.join(" and ")}` }] });
   return visit(world, async (page) => {
     await go(page, "#/resources");
     await page.getByText("PostgreSQL 10.1.4.164:5432").waitFor();
+    await page.getByText("vapp2: synchronous replica, lag 0 MB").waitFor();
     assert.equal(await page.getByRole("link", { name: "pg-ip" }).count(), 0);
     await picture(page, "database");
     await go(page, "#/add/postgres");

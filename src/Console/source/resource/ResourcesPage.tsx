@@ -9,7 +9,7 @@ import { Notes, PageHeading, Panel } from "../components/Page";
 import { Table, type Column } from "../components/Table";
 import { count } from "../components/words";
 import { resourceOffers } from "./actions";
-import { natureOf } from "./database";
+import { isDatabase, natureOf } from "./database";
 import { fitting, opened } from "./filter";
 import { FilterBar } from "./FilterBar";
 import { alone, placesOf, promotedOn, displayStateOf, titleOfWhole, wholes, wholesOf, type Whole } from "./whole";
@@ -28,7 +28,7 @@ const columns: Column<Row>[] = [
     minor: true,
     cell: ({ kind, members }) => <span class="faint">{kind === "group" ? `group of ${members.length}` : natureOf(members[0]!)}</span>,
   },
-  { title: "Notes", minor: true, cell: (row) => <Notes object={declared.value?.get(titleOfWhole(row))} /> },
+  { title: "Notes", minor: true, cell: (row) => <RowNotes row={row} /> },
 ];
 
 /** All resources, to search them and to act on one or on several. */
@@ -79,6 +79,14 @@ function Name({ row: { kind, name, members, isOpen } }: { row: Row }) {
       <a href={to(kind, name)}>{name}</a>
     </span>
   );
+}
+
+/** A database's labels are the recipe's own; the role and lag of its members say more. */
+function RowNotes({ row }: { row: Whole }) {
+  const database = row.members.find(isDatabase);
+  if (row.kind === "group" || !database) return <Notes object={declared.value?.get(titleOfWhole(row))} />;
+  const members = database.instances.filter((one) => one.detail).map((one) => `${one.node}: ${one.detail}`);
+  return <span class="faint">{members.join("; ")}</span>;
 }
 
 function State({ row }: { row: Whole }) {

@@ -19,7 +19,8 @@ internal sealed class MemberProblems(string resource, string node)
         if (verdict.Code == MemberVerdict.StaleCode)
         {
             return new(
-                verdict.Code, $"{resource} has no primary, and this node is not promoted: {verdict.Flaw}.", WaysOut(keys))
+                verdict.Code, $"{resource} has no primary, and this node is not promoted: {verdict.Flaw}.",
+                WaysOut(keys))
             { IsCritical = true };
         }
 
@@ -51,7 +52,7 @@ internal sealed class MemberProblems(string resource, string node)
     {
         if (keys.CopiesAreUnrelated)
         {
-            return $"Rename the data directory on the host that has the wrong one, then: mkctl restart {resource}-patroni";
+            return $"Rename the wrong data directory on its host, and run: mkctl restart {resource}-patroni";
         }
 
         var back = keys.CompleteCopies is [var last, ..]
