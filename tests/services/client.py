@@ -3,6 +3,7 @@
 usage: client.py postgres|mysql|redis ADDRESS PASSWORD write FIRST | read
 """
 import itertools
+import os
 import sys
 import time
 
@@ -11,8 +12,8 @@ import pymysql
 import redis
 
 TIMEOUT_SECONDS = 5
-# The least that libpq accepts, so that a pause is the server's and not the client's.
-POSTGRES_TIMEOUT_SECONDS = 2
+# The least that libpq accepts, so that a pause is the server's and not the client's. Emulated hosts need more.
+POSTGRES_TIMEOUT_SECONDS = int(os.environ.get("PATIENCE", 2))
 kind, address, password, command, *rest = sys.argv[1:]
 
 

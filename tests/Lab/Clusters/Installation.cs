@@ -51,7 +51,7 @@ public static class Installation
     private static string InstallOnStock() => $"""
         ln -sfn {LabPaths.OnHost(SystemdImage.Packages)} /srv/packages
         unshare --mount sh -ec 'mount -t tmpfs none /run/systemd
-            {Install} {ClusterPrograms.DrbdDriver} {ClusterPrograms.LibvirtDriver}'
+            {Install} {ClusterPrograms.DrbdDriver} {ClusterPrograms.LibvirtDriver} microkernel-etcd-gateway'
         systemctl daemon-reload
         systemctl start multi-user.target
         """;

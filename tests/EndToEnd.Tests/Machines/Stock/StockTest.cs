@@ -109,9 +109,9 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
         MkctlAsync($"create vm {name} --memory 32M --disk fast:{size} --image {Images}/ticking.{format} {options}");
 
     /// <summary>Waits until such a guest has written to a host's copy again; returns how often it has booted.</summary>
-    protected static async Task<int> BootsAsync(string guest, SystemdHost host) => int.Parse(
+    protected static async Task<int> BootsAsync(string guest, SystemdHost host, string disk = "disk0") => int.Parse(
         await host.RunAsync($$"""
-            copy=/dev/mk_fast/{{guest}}-disk0
+            copy=/dev/mk_fast/{{guest}}-{{disk}}
             look() { dd if=$copy bs=4k count=1 iflag=direct status=none | od -An -j512 -N8 -tu4; }
             before=$(look)
             while [ "$(look)" = "$before" ]; do sleep 1; done
@@ -126,6 +126,13 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
         await WaitForAsync(
             status => status.Nodes.Any(node => node.Name == host.Name && node.State == NodeState.Offline),
             "it is fenced");
+    }
+
+    /// <summary>Cuts the power of all hosts that are left.</summary>
+    protected async Task BlackOutAsync(params SystemdHost[] hosts)
+    {
+        _powerCuts += hosts.Length;
+        await Task.WhenAll(hosts.Select(host => host.KillAsync(Cancellation)));
     }
 
     protected async Task BootAsync(SystemdHost host)
