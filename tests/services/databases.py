@@ -12,6 +12,8 @@ class Database:
     is_synchronous = True
     has_default_settings = False
     packages = []
+    # The commit whose packages the hosts begin with, if not today's.
+    release = None
 
     def __init__(self, cluster):
         self.cluster = cluster
@@ -178,6 +180,11 @@ class PatroniAdopted(Patroni):
         pass
 
 
+class PatroniUpgraded(Patroni):
+    name = "patroni"
+    release = "2562fa80"
+
+
 class PatroniSample(Patroni):
     """With Debian's unit and a configuration of one's own."""
     name = "patroni"
@@ -248,3 +255,4 @@ ALL = {kind.__name__.lower(): kind for kind in [Paf, Patroni, Galera, Redis, Mar
 ALL["patroni-sample"] = PatroniSample
 ALL["patroni-small-disks"] = PatroniSmallDisks
 ALL["patroni-adopted"] = PatroniAdopted
+ALL["patroni-upgraded"] = PatroniUpgraded

@@ -140,6 +140,14 @@ def up(count):
     return hosts()
 
 
+def offer_packages(release=None):
+    """Has apt on the hosts take the packages of a released commit, or else today's."""
+    if release:
+        shutil.copytree(ROOT / f"artifacts/released/{release}-deb", SHARED / release)
+    source = f"deb [trusted=yes] file:/srv/{f'shared/{release}' if release else 'packages'} ./"
+    each(hosts(), lambda host: host.run("cat >/etc/apt/sources.list.d/microkernel.list", source + "\n"))
+
+
 def down(keep_logs=False):
     def runs():
         try:

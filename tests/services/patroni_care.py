@@ -5,7 +5,7 @@ import subprocess
 import time
 
 from databases import PASSWORD, PRIMARY
-from lab import FOLDER, ROOT, each, until
+from lab import FOLDER, ROOT, each, offer_packages, until
 from patroni_trial import PatroniTrial
 from trial import expect
 
@@ -20,9 +20,9 @@ def blocks(heading):
 
 
 class CareTrial(PatroniTrial):
-    steps = [*PatroniTrial.steps, "check_tls", "hang_alone", "mistype_rule", "raise_setting", "lower_setting",
-             "restart_paused", "long_absence", "stale_copy", "accept_loss", "recreate", "recreate_with_stale_copy",
-             "reinstall", "point_in_time", "major_upgrade"]
+    steps = [*PatroniTrial.steps, "check_tls", "hang_alone", "hang_patroni_alone", "mistype_rule", "raise_setting",
+             "lower_setting", "restart_paused", "long_absence", "stale_copy", "accept_loss", "recreate",
+             "recreate_with_stale_copy", "reinstall", "point_in_time", "major_upgrade"]
     planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "recreate"]
 
     def check_tls(self, primary, _):
@@ -42,6 +42,15 @@ class CareTrial(PatroniTrial):
         self.await_writes()
         primary.run("kill -STOP $(pgrep -x postgres)")
         time.sleep(1)
+        self.await_writes()
+        self.cluster.run(f"mkctl unstandby {replica}")
+
+    def hang_patroni_alone(self, primary, replica):
+        main_process = f"systemctl show --property MainPID --value {self.database.unit}"
+        self.cluster.run(f"mkctl standby {replica} --wait")
+        hung = primary.run(main_process)
+        primary.run(f"kill -STOP {hung}")
+        until("another Patroni", lambda: primary.run(main_process) not in (hung, "0"), pause=3)
         self.await_writes()
         self.cluster.run(f"mkctl unstandby {replica}")
 
@@ -130,7 +139,8 @@ class CareTrial(PatroniTrial):
         self.cluster.run(f"mkctl unstandby {replica}; mkctl standby {primary}")
         self.declare_again()
         self.await_status("compare theirs")
-        expect(self.database.role(replica) != PRIMARY, "the stale copy leads")
+        leads = f"{self.database.psql} -c 'select pg_is_in_recovery()' | grep f"
+        expect(not replica.succeeds(leads), "the stale copy leads")
         self.cluster.run(f"mkctl unstandby {primary}")
 
     def delete(self):
@@ -179,8 +189,8 @@ class CareTrial(PatroniTrial):
         for host in self.hosts:
             host.run(set_aside)
         primary.run(f"TIME='{moment}'\n{restore}")
-        self.await_writes()
         expect(self.ask(primary, "select count(*) from precious") == "1000", "the table is not back")
+        self.await_writes()
         expect(not (self.missing() - self.lost) & kept, "writes from before that time are lost")
         self.lost |= self.missing()
 
@@ -288,3 +298,20 @@ class AdoptedTrial(CareTrial):
         connect = f"PGPASSWORD={PASSWORD} psql -c ''"
         primary.run(f"{connect} -h 127.0.0.1 -U postgres")
         expect(not primary.succeeds(f"{connect} -h {self.database.address} -U shop postgres"), "its rules are wider")
+
+
+class UpgradedTrial(CareTrial):
+    steps = ["upgrade", "raise_setting", "hang_alone", "long_absence", "stale_copy", "recreate"]
+    planned = [*CareTrial.planned, "upgrade"]
+
+    def upgrade(self, primary, _):
+        first, started = self.last_number(), self.ask(primary, "select pg_postmaster_start_time()")
+        offer_packages()
+        for host in self.hosts:
+            host.run("apt-get update && apt-get install --yes --only-upgrade 'microkernel*' mkctl")
+        # The old packages have links to their programs, so the path of the running core has not been replaced.
+        print(self.cluster.run("mkctl node upgrade --program /usr/sbin/microkerneld 2>&1"), flush=True)
+        print(self.await_status(f"PostgreSQL {self.database.address}:5432"), flush=True)
+        self.await_writes()
+        expect(self.ask(primary, "select pg_postmaster_start_time()") == started, "PostgreSQL was restarted")
+        expect(self.interruptions(first) == 0, "the upgrade has interrupted the client")

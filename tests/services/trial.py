@@ -108,7 +108,9 @@ class Trial:
                f"the address is on {holders}")
         expect(database.is_ready(instances), f"no replica may take over: {instances}")
         verdict = resources[database.promotable]["verdict"]
-        expected = "AVAILABLE" if len(roles) == len(self.hosts) else "DEGRADED"
+        # A host that was fenced three times in an hour is in standby, and so not missed.
+        missed = [node for node in status["nodes"] if node["name"] not in roles and not node.get("standby")]
+        expected = "DEGRADED" if missed else "AVAILABLE"
         expect(verdict["availability"] == f"AVAILABILITY_{expected}", f"the verdict is {verdict}")
         return True
 

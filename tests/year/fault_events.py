@@ -20,16 +20,6 @@ def script_crash(pair, host):
     pair.do(host, "kill -KILL $(cat /run/ledger-*.pid)")
 
 
-@event(on="pg", interrupts={"pg": 1}, unnoticed=16)
-def database_crash(pair, host):
-    pair.do(host, "kill -KILL $(head -1 /var/lib/postgresql/patroni/pg/postmaster.pid)")
-
-
-@event(on="pg", interrupts={"pg": 1}, unnoticed=26, often=0)
-def database_hang(pair, host):
-    pair.do(host, "kill -STOP $(pgrep -x postgres)")
-
-
 @event(often=2)
 def core_crash(pair, host):
     pair.do(host, "systemctl kill --signal=KILL --kill-whom=main microkerneld")

@@ -94,8 +94,7 @@ def disk_nearly_full(pair, host):
         pair.call_person("the status has a warning", lambda: host.succeeds(f"test ! -e {LARGE_FILE}"))
 
 
-@event(interrupts=A_FAILOVER, power=True, often=0,
-       expected={"green": "a primary that cannot write is not reported"})
+@event(on="pg", interrupts=A_FAILOVER, power=True, unnoticed=16, often=0)
 def disk_full(pair, host):
     """A job's temporary file takes all space for 30 s. A core that cannot write exits, and its host is fenced."""
     with host.small_disk(free_bytes=50 << 20):
