@@ -29,6 +29,11 @@ internal static class NewPostgres
         var settings = new PatroniSettings(
             name, HostsOf(recipe, all), ClientsOf(recipe), recipe.HasPort ? recipe.Port : PortDefault,
             PostgresPorts.GatewayFirst + offset, PostgresPorts.ApiFirst + offset);
+        // The port of a database that is adopted is known only once its host has been asked.
+        if (recipe.HasPort || recipe.Adopt.Length == 0)
+        {
+            RequireFree(settings, gateways);
+        }
 
         var hosts = new PostgresHosts(name, settings.Hosts.ConvertAll(host => host.Node), cluster, cancellation);
         var origin = await hosts.FindOriginAsync(recipe.Adopt);
