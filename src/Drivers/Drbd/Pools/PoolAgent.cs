@@ -16,6 +16,7 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
     private readonly ConcurrentDictionary<(string Pool, string Path), DiskRecord> _records = [];
 
     private readonly MissingCopies _missing = new();
+    private readonly LvmReports _reports = new();
 
     public string Name => PoolCatalogue.Pool.Name;
 
@@ -82,13 +83,14 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
     private static string DeclaredDisk(ResourceOperation operation) =>
         new ParameterReader(operation.Parameters, operation.Node).Text("disk") ?? "";
 
-    private static async Task<AttributeChange[]> ProbeSectorsAsync(
+    private async Task<AttributeChange[]> ProbeSectorsAsync(
         LocalPool pool, ResourceOperation probe, CancellationToken deadline)
     {
         var declared = DeclaredDisk(probe);
         try
         {
-            var other = await pool.OtherDiskThanAsync(declared, deadline).WaitAsync(probe.Timeout / 2, deadline);
+            var other = await _reports.ReadAsync(
+                probe.Resource, ended => pool.OtherDiskThanAsync(declared, ended), probe.Timeout / 2, deadline);
             return SectorSizes.Attributes(probe.Resource, other ?? declared);
         }
         catch (Exception e) when (e is ResourceActionException or TimeoutException)
@@ -105,15 +107,15 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
         string trouble;
         try
         {
-            // LVM cannot be killed while it waits for a dying disk, so the wait ends without it.
-            var contents = await pool.ReadAsync(deadline).WaitAsync(operation.Timeout / 2, deadline);
+            var contents = await _reports.ReadAsync(name, pool.ReadAsync, operation.Timeout / 2, deadline);
             var mirrored = contents is null ? MirrorRecord.VolumesIn(parts.DataFolder) : null;
             setup.State.Publish(PeerCopy.Lost(name, mirrored));
             if (contents is not null)
             {
                 var peer = PoolSpec.Read(name, operation.Parameters).Hosts.First(host => host.Node != operation.Node);
-                return await WrongDiskAsync(pool, operation, deadline).WaitAsync(operation.Timeout / 4, deadline)
-                    ?? _missing.ProblemOf(name, contents, new(operation.Nodes, peer.Node));
+                var wrongDisk = await _reports.ReadAsync(
+                    name, ended => WrongDiskAsync(pool, operation, ended), operation.Timeout / 4, deadline);
+                return wrongDisk ?? _missing.ProblemOf(name, contents, new(operation.Nodes, peer.Node));
             }
 
             trouble = _records.GetValueOrDefault((name, DeclaredDisk(operation))) is { Disk: [_, ..] disk }
