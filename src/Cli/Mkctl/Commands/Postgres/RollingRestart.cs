@@ -29,16 +29,23 @@ internal sealed class RollingRestart(CommandSession session, string name, Cancel
         }
 
         var successor = hasSuccessor ? await RestartReplicasAsync(replicas) : null;
-        // A replica cannot lower max_connections and its like before the primary has.
-        if (successor is null || successor.Detail.Contains("restart pending", StringComparison.Ordinal))
+        if (successor is null)
         {
             await RestartAsync(primary);
-            session.Remark(successor is null
-                ? "The primary has restarted in place, because no replica could take over."
-                : "The primary has restarted in place, because a replica can lower a limit only after it.");
+            session.Remark("The primary has restarted in place, because no replica could take over.");
             foreach (var node in replicas)
             {
                 await RestartAsync(node);
+            }
+        }
+        else if (IsPending(successor))
+        {
+            await RestartAsync(primary);
+            session.Remark("The primary has restarted in place, because a replica can lower a limit only after it.");
+            // A replica learns of the lower limit from the WAL, which it may not have fetched before its restart.
+            if (IsPending(await RestartReplicasAsync(replicas)))
+            {
+                await RestartReplicasAsync(replicas);
             }
         }
         else
@@ -55,6 +62,9 @@ internal sealed class RollingRestart(CommandSession session, string name, Cancel
     }
 
     private static bool IsSuccessor(InstanceStatus member) => member is { Promoted: false, PromotionScore: > 0 };
+
+    private static bool IsPending(InstanceStatus member) =>
+        member.Detail.Contains("restart pending", StringComparison.Ordinal);
 
     private static string? LastRestartOf(GetStatusResponse status, string name, string node) =>
         status.Nodes.FirstOrDefault(one => one.Name == node)?.Attributes.GetValueOrDefault($"restarted:{name}");
