@@ -22,7 +22,8 @@ def blocks(heading):
 class CareTrial(PatroniTrial):
     steps = [*PatroniTrial.steps, "check_tls", "hang_alone", "hang_patroni_alone", "mistype_rule", "raise_setting",
              "lower_setting", "restart_paused", "long_absence", "stale_copy", "accept_loss", "recreate",
-             "recreate_with_stale_copy", "reinstall", "point_in_time", "major_upgrade"]
+             "recreate_with_stale_copy", "cut_replica_in_copy", "cut_primary_in_copy", "reinstall", "point_in_time",
+             "major_upgrade"]
     planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "recreate"]
 
     def check_tls(self, primary, _):
@@ -126,6 +127,32 @@ class CareTrial(PatroniTrial):
         print(shown, flush=True)
         words = " ".join(shown.split())
         expect(re.search(r"stale by at least \d\d MB", words) and f"power-on {primary}" in words, shown)
+
+    def cut_replica_in_copy(self, primary, replica):
+        self.hold_new_copy(primary, replica)
+        self.cut(replica)
+        self.bring_back(replica)
+
+    def cut_primary_in_copy(self, primary, replica):
+        """The stale copy is put back, and does not lead."""
+        self.hold_new_copy(primary, replica)
+        self.boot_ends[primary].append("power cut")
+        primary.power("off")
+        replica.run("pkill -KILL pg_basebackup")
+        self.await_status("is stale by")
+        until("the stale copy", lambda: self.ask(replica, "select pg_is_in_recovery()") == "t", pause=3)
+        self.bring_back(primary)
+
+    def hold_new_copy(self, primary, replica):
+        """Has the replica miss its WAL, and suspends the copy that it then begins."""
+        self.cluster.run(f"mkctl standby {replica} --wait")
+        self.await_writes()
+        for _ in range(2):
+            self.write_wal(primary, 200)
+            self.ask(primary, "select pg_replication_slot_advance(slot_name, pg_current_wal_lsn()) "
+                              "from pg_replication_slots; checkpoint")
+        self.cluster.run(f"mkctl unstandby {replica}")
+        replica.run("until pkill -STOP pg_basebackup; do sleep 0.02; done")
 
     def recreate(self, *_):
         self.delete()
