@@ -20,6 +20,10 @@ public sealed class GuestDefinitionTests
         "52:54:00:ea:0b:61", Card(Guest("mac-addresses", "52:54:00:ea:0b:61")).Element("mac")!.FirstAttribute!.Value);
 
     [Fact]
+    public void WindowsGuest_UnderKvm_GetsTheEnlightenmentsOfHyperV() =>
+        Assert.Single(Xml(Guest("profile", "windows")).Descendants("hyperv"));
+
+    [Fact]
     public void Path_WithCharactersOfXml_ArrivesUnchanged() => Assert.Contains(
         "/a&\"<b>.iso", Xml(Guest("iso", "/a&\"<b>.iso")).Descendants("source").Attributes().Select(one => one.Value));
 

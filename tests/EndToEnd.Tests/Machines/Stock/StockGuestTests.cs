@@ -33,7 +33,7 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
         await WaitForAsync(status => status.Resources.Any(one => one.Obstacles.Count > 0), "the bridge is missed");
         await RefusedAsync($"move plain {Cluster.Beside(host).Name}", "no bridge br1");
         Assert.Contains("no bridge br1", $"{await Cluster.Workstation.DrillAsync(N1)}", StringComparison.Ordinal);
-        await RefusedAsync("set plain next.memory=1T", "make room first");
+        await RefusedAsync("set plain next.memory=1T", "1048576 are needed");
         await RefusedAsync("set plain next.bridges=br9 --force", "no bridge br9");
         await RefusedAsync("set plain next.cpu-model=Haswel", "no CPU model Haswel");
         await MkctlAsync($"set plain next.memory=48M iso={Cd}");
@@ -77,7 +77,7 @@ public sealed class StockGuestTests(KeptCluster kept) : StockTest(kept)
             + $" {Emulate}");
 
         var definition = await (await HostOfAsync("win")).RunAsync("virsh dumpxml win");
-        string[] expected = ["secure='yes'", "tpm-crb", $"{Cd}.1", $"{Cd}.2", "localtime", "<hyperv", "tablet"];
+        string[] expected = ["secure='yes'", "tpm-crb", $"{Cd}.1", $"{Cd}.2", "localtime", "tablet"];
         Assert.All(expected, words => Assert.Contains(words, definition, StringComparison.Ordinal));
         await DeleteGuestsAsync("win");
     }
