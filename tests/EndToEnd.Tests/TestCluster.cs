@@ -7,7 +7,7 @@ using Microkernel.EndToEnd.Topology;
 namespace Microkernel.EndToEnd;
 
 /// <summary>Starts the cluster of a test, on hosts of any kind, or skips the test where there can be none.</summary>
-/// <remarks><see cref="EndChecksAttribute"/> examines the hosts' logs after each test.</remarks>
+/// <remarks><see cref="EndChecksAttribute"/> examines the hosts and their logs after each test.</remarks>
 public static class TestCluster
 {
     public static async Task<TestCluster<TStack>> StartAsync<TStack>(LabTopology topology, TStack stack)

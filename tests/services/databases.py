@@ -10,7 +10,6 @@ class Database:
     host_count = 3
     primary_count = 1
     is_synchronous = True
-    has_default_settings = False
     packages = []
     # The commit whose packages the hosts begin with, if not today's.
     release = None
@@ -102,10 +101,9 @@ class Paf(Postgres):
 
 
 class Patroni(Postgres):
-    """Made by the recipe, on a cluster with default settings."""
+    """Made by the recipe."""
     address = "10.1.4.164"
     host_count = 2
-    has_default_settings = True
     packages = ["microkernel-etcd-gateway", "microkernel-drill", "microkernel-jobs"]
     processes = "patroni|postgres"
     unit = "microkernel-patroni@patroni"

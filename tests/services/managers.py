@@ -19,16 +19,12 @@ class Manager:
 
 
 class Microkernel(Manager):
-    def found(self, *packages, has_default_settings=False):
+    def found(self, *packages):
         drivers = " ".join(f"microkernel-driver-{name}" for name in ["heartbeat", "fencing", "ocf"])
         each(self.hosts, lambda host: host.run(
             "apt-get update; apt-get install --yes --no-install-recommends "
             f"microkernel-core mkctl {drivers} {' '.join(packages)}"))
         joins = [line for line in self.run("mkctl init office").splitlines() if line.strip().startswith("mkctl join ")]
-        if not has_default_settings:
-            # A user namespace gives no real-time priority, so a busy machine delays heartbeats and the start of a core.
-            until("a leader", lambda: self.run(
-                "mkctl set cluster heartbeatInterval=500ms heartbeatTimeout=10s coreTimeout=2m"))
         for host, join in zip(self.hosts[1:], joins):
             host.run(join)
         until("all nodes online", self.is_idle)

@@ -22,7 +22,6 @@ public sealed class Arm64Tests : ClusterTest
         var mkctl = InstallArm64(witness);
         await cluster.FormAsync();
         var active = await Scenario.ImportAsync(cluster, new Narrator(new TestOutput()));
-        (await cluster[active].MkctlAsync("set", "cluster", "heartbeatTimeout=3s")).EnsureSuccess();
         await BlackOutAsync([witness.Host]);
         await cluster.WaitUntilFormedAsync(witness.Name, Patience);
         // Otherwise the host is turned on again, and the pair would have a quorum of its own.
@@ -54,7 +53,6 @@ public sealed class Arm64Tests : ClusterTest
         var said = await lab["client"].RunAsync($"{string.Join(' ', server)} add {Scenario.ClusterName}");
         await lab[other].RunAsync($"""
             PATH=$PATH:{Path.GetDirectoryName(ClusterPrograms.OnHost(ClusterPrograms.Client))}
-            mkctl set cluster heartbeatTimeout=3s
             mkctl delete FencingLevel vapp1-1 vapp2-1
             echo '{Regex.Match(said, "key: (.*)").Groups[1]}' | mkctl create fence-device tiebreaker arbiter \
                 --node vapp1 --node vapp2 --secret key server=10.1.4.100 {Regex.Match(said, "fingerprint=.*")}

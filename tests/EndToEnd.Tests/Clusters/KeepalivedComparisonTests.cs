@@ -44,11 +44,7 @@ public sealed class KeepalivedComparisonTests : LabTest
             await lab[host].RunAsync(Scripts);
         }
 
-        var mkctl = ClusterPrograms.OnHost(ClusterPrograms.Client);
-        await lab[Second].RunAsync($"""
-            {mkctl} set cluster heartbeatTimeout=3s
-            {mkctl} import /run/site --apply
-            """);
+        await lab[Second].RunAsync($"{ClusterPrograms.OnHost(ClusterPrograms.Client)} import /run/site --apply");
 
         Assert.Equal(theirs, await PlayAsync(lab, last));
     }

@@ -62,7 +62,14 @@ internal sealed class DisklessStack : ClusterStack
         await Cluster.TakeCertificateAsync(Lab["n1"], $"{Data}/pki");
         await Cluster.WaitForAsync(status => IsOnline(status, "n1"), "the first node online");
         await Cluster.Admin.DoAsync("apply", "-f", Scenario.Sample("diskless/nodes.yaml"));
-        await Cluster.Admin.ApplyAsync(string.Join("\n---\n", Nodes.Select(Fencing).Prepend(Timeouts())));
+        if (Cluster.HasMachines)
+        {
+            await Cluster.Admin.DoAsync(
+                "set", "cluster", "heartbeatInterval=1s", "heartbeatTimeout=10s", "coreTimeout=90s",
+                "operationTimeout=3m", "monitorInterval=60s", "postJoinDelay=45s");
+        }
+
+        await Cluster.Admin.ApplyAsync(string.Join("\n---\n", Nodes.Select(Fencing)));
         var token = await Cluster.Admin.DoAsync("token", "create", "--role", "boot");
         foreach (var host in Lab.Topology.Hosts)
         {
@@ -189,10 +196,6 @@ internal sealed class DisklessStack : ClusterStack
                 [ClusterPrograms.OnHost(driver), "--driver-dir", CoreConfiguration.DriverDirectory, .. agents]);
         }
     }
-
-    private string Timeouts() => "kind: Cluster\nmetadata: { name: cluster }\n" + (Cluster.HasMachines
-        ? "spec: { heartbeatInterval: 1s, heartbeatTimeout: 10s, coreTimeout: 90s, operationTimeout: 3m, monitorInterval: 60s, postJoinDelay: 45s }"
-        : "spec: { heartbeatTimeout: 3s }");
 
     private string Fencing(string node)
     {

@@ -3,7 +3,7 @@ using Xunit.v3;
 
 namespace Microkernel.EndToEnd.Tests;
 
-/// <summary>Fails each test during which a host of a lab has logged a <see cref="Harm"/> it does not expect.</summary>
+/// <summary>Fails each test during which a lab has suffered a <see cref="Harm"/> that it does not expect.</summary>
 /// <remarks>Tests run one at a time, and a lab may serve several.</remarks>
 [AttributeUsage(AttributeTargets.Assembly)]
 public sealed class EndChecksAttribute : BeforeAfterTestAttribute

@@ -7,14 +7,14 @@ public enum Harm
     /// <summary>Of a host whose power the test has not cut, while the lab's networks were sound.</summary>
     Fencing,
 
-    /// <summary>A resource was found on more nodes than it may run on.</summary>
+    /// <summary>Two hosts had what only one may have, or the cluster found that they had.</summary>
     SecondCopy,
 
     InternalError,
 }
 
 /// <summary>Finds harms in the logs of a lab's hosts. It reads each line once.</summary>
-internal sealed partial class HarmLog(IEnumerable<string> folders, InjectedFaults faults)
+internal sealed partial class HarmLog(IEnumerable<string> folders, InjectedFaults faults) : IHarmSource
 {
     private readonly Dictionary<string, long> _offsets = [];
 

@@ -8,7 +8,7 @@ namespace Microkernel.EndToEnd.Tests;
 /// <summary>Starts the labs of all tests, and keeps what <see cref="EndChecksAttribute"/> needs of them.</summary>
 internal static class TestLab
 {
-    private static readonly List<HarmLog> Running = [];
+    private static readonly List<IHarmSource> Running = [];
     private static readonly List<(Harm Harm, string Line)> OfEnded = [];
 
     public static async Task<Lab> StartAsync(LabTopology topology)
@@ -30,25 +30,39 @@ internal static class TestLab
         }
 
         var lab = await Lab.StartAsync(new LabOptions { Topology = topology }, cancellation);
-        var log = new HarmLog(topology.Hosts.Select(host => Path.Combine(lab[host.Name].Home, "log")), lab.Faults);
-        Watch(log);
-        lab.Ending += (_, _) => Finish(log);
+        Watch(lab);
         return lab;
+    }
+
+    /// <summary>Watches a lab's hosts and their logs from now on.</summary>
+    public static void Watch(Lab lab)
+    {
+        var log = new HarmLog(lab.Topology.Hosts.Select(host => Path.Combine(lab[host.Name].Home, "log")), lab.Faults);
+        var hosts = new LabWatch(lab);
+        // A lab that was left running has the lines of earlier runs.
+        log.ReadNew();
+        Running.AddRange(log, hosts);
+        lab.Ending += (_, _) =>
+        {
+            hosts.Dispose();
+            Finish(hosts);
+            Finish(log);
+        };
     }
 
     public static void Watch(HarmLog log) => Running.Add(log);
 
-    /// <summary>Reads a log for the last time, before its files are removed.</summary>
-    public static void Finish(HarmLog log)
+    /// <summary>Reads a source for the last time, before its files are removed.</summary>
+    public static void Finish(IHarmSource source)
     {
-        Running.Remove(log);
-        OfEnded.AddRange(log.ReadNew());
+        Running.Remove(source);
+        OfEnded.AddRange(source.ReadNew());
     }
 
-    /// <summary>Returns the harms that have been logged since the last call.</summary>
+    /// <summary>Returns the harms that have happened since the last call.</summary>
     public static List<(Harm Harm, string Line)> TakeHarms()
     {
-        var harms = OfEnded.Concat(Running.SelectMany(log => log.ReadNew())).ToList();
+        var harms = OfEnded.Concat(Running.SelectMany(source => source.ReadNew())).ToList();
         OfEnded.Clear();
         return harms;
     }

@@ -9,8 +9,7 @@ public sealed class RebootTests : LabTest
     [Fact]
     public async Task Reboot_OfTheHostThatRunsAUnit_FencesNobody()
     {
-        // It runs beside the other test programs, and a container's heartbeats get no real-time priority.
-        await using var cluster = await TestCluster.StartAsync(new UnitStack { Settings = "heartbeatTimeout=10s" });
+        await using var cluster = await TestCluster.StartAsync(new UnitStack());
         var first = await cluster.Stack.ServingAsync();
 
         await first.RebootAsync(Cancellation);

@@ -3,6 +3,7 @@ using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Playground;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Systemd;
+using Microkernel.EndToEnd.Tests;
 using Microkernel.EndToEnd.Tests.Systemd;
 using Microkernel.EndToEnd.Tests.Systemd.Stacks;
 using Microkernel.V1;
@@ -22,6 +23,13 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
     private static readonly string ImageFolder = Path.Combine(LabPaths.Repository, "artifacts", "guests");
     private static readonly bool IsLeftUp = Environment.GetEnvironmentVariable("MICROKERNEL_LAB_UP") is [_, ..];
 
+    private static readonly Lazy<Lab> LabLeftUp = new(() =>
+    {
+        var lab = Lab.Find(UpCommand.LabDirectory)!;
+        TestLab.Watch(lab);
+        return lab;
+    });
+
     private int _powerCuts;
 
     protected static string Images => LabPaths.OnHost(ImageFolder);
@@ -39,7 +47,7 @@ public abstract class StockTest(KeptCluster kept) : MachineTest, IAsyncLifetime
         (await Command.RunAsync([LabPaths.Asset("stock/build-guests"), ImageFolder], null, Patience * 4, Cancellation))
             .EnsureSuccess();
         Cluster = IsLeftUp
-            ? new(Lab.Find(UpCommand.LabDirectory)!, new PoolStack())
+            ? new(LabLeftUp.Value, new PoolStack())
             : await kept.GetAsync(() => TestCluster.StartAsync(new PoolStack()));
         if (IsLeftUp && await N1.RunAsync("command -v mkctl || true") == "")
         {

@@ -31,15 +31,6 @@ internal sealed class Controller(TestCluster<ServiceStack> cluster)
         timeout = 60
         """;
 
-    // A user namespace gives no real-time priority, so a busy machine delays heartbeats: they must be slow before a
-    // second node joins.
-    private const string SlowHeartbeats =
-        """
-        [Service]
-        ExecStartPost=sh -c 'grep -q join-existing /etc/microkernel/microkerneld.yaml || \
-            until /usr/bin/mkctl set cluster heartbeatInterval=500ms heartbeatTimeout=10s; do sleep 1; done'
-        """;
-
     private static readonly Lazy<Task<string>> Built = new(async () =>
         (await Subprocess.RunAsync(Path.Combine(Repository.Root, "packaging", "build-ansible"))).Succeeded().Trim());
 
@@ -102,11 +93,8 @@ internal sealed class Controller(TestCluster<ServiceStack> cluster)
     private static Task<string> PrepareAsync(SystemdHost host, string key) => host.ShellAsync(
         $"""
         rm /etc/apt/sources.list.d/microkernel.list
-        mkdir -p /root/.ssh /etc/systemd/system/microkerneld.service.d
+        mkdir -p /root/.ssh
         echo '{key}' >/root/.ssh/authorized_keys
-        cat >/etc/systemd/system/microkerneld.service.d/lab.conf <<'END'
-        {SlowHeartbeats}
-        END
         cat >/usr/local/bin/mkctl <<'END'
         #!/bin/sh
         (echo "$@"; env) >>{Calls}

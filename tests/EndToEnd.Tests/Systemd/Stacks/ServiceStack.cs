@@ -32,14 +32,11 @@ public abstract class ServiceStack : ClusterStack
     /// <summary>Gets how many hosts can serve; a further one is a witness.</summary>
     public virtual int ServersMax => 2;
 
-    /// <summary>Gets settings of the cluster on containers. Virtual machines always have long timeouts.</summary>
-    public string Settings { get; init; } = "";
-
     public override ClusterOptions Options => new()
     {
         Name = "office",
         ServersMax = ServersMax,
-        Settings = TopologyOf(1).Hosts[0].Machine is null ? Settings : OfMachines,
+        Settings = TopologyOf(1).Hosts[0].Machine is null ? "" : OfMachines,
     };
 
     /// <summary>Gets the numbers that the client has got; one that is there twice is a lost write.</summary>

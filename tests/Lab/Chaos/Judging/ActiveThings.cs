@@ -4,24 +4,36 @@ using Microkernel.EndToEnd.Processes;
 
 namespace Microkernel.EndToEnd.Chaos.Judging;
 
-/// <summary>What is active on one host, by the kernel's files.</summary>
+/// <summary>What is active on a host of namespaces, by the kernel's files.</summary>
 /// <param name="host">The host.</param>
 /// <param name="only">What is looked for.</param>
-internal sealed class ActiveThings(Host host, OnlyOnce only)
+internal sealed class ActiveThings(Host host, OnlyOnce only) : IActiveThings
 {
     private static readonly Dictionary<string, string> Nothing = [];
     private (int Id, long? Started) _first;
 
     public string Name => host.Name;
 
-    /// <summary>
-    /// Returns what is active and by what it is known again, as the process; nothing while the host is off.
-    /// </summary>
-    public async Task<Dictionary<string, string>> LookAsync()
+    // The address, and below it that it is the host's own: `|-- 10.1.4.150` and `/32 host LOCAL`.
+    public static void FindAddresses(IEnumerable<string> fibTrie, OnlyOnce only, Dictionary<string, string> found)
+    {
+        var last = "";
+        foreach (var line in fibTrie)
+        {
+            if (line.EndsWith("/32 host LOCAL", StringComparison.Ordinal) && only.Addresses.Contains(last))
+            {
+                found[last] = "address";
+            }
+
+            last = line[(line.LastIndexOf(' ') + 1)..];
+        }
+    }
+
+    public async Task<Dictionary<string, string>> LookAsync(CancellationToken cancellationToken)
     {
         if (_first.Started is null || ProcFs.StartTime(_first.Id) != _first.Started)
         {
-            _first = await FindFirstProcessAsync();
+            _first = await FindFirstProcessAsync(cancellationToken);
         }
 
         if (_first.Started is null)
@@ -32,7 +44,7 @@ internal sealed class ActiveThings(Host host, OnlyOnce only)
         try
         {
             var found = new Dictionary<string, string>();
-            FindAddresses(found);
+            FindAddresses(File.ReadLines($"/proc/{_first.Id}/net/fib_trie"), only, found);
             FindMounts(found);
             FindProcesses(found);
             return found;
@@ -44,31 +56,16 @@ internal sealed class ActiveThings(Host host, OnlyOnce only)
         }
     }
 
-    private async Task<(int Id, long? Started)> FindFirstProcessAsync()
+    private async Task<(int Id, long? Started)> FindFirstProcessAsync(CancellationToken cancellationToken)
     {
         try
         {
-            var id = await host.FirstProcessAsync();
+            var id = await host.FirstProcessAsync(cancellationToken);
             return (id, ProcFs.StartTime(id));
         }
         catch (Exception e) when (e is InvalidOperationException or IOException or System.Net.Sockets.SocketException)
         {
             return (0, null);
-        }
-    }
-
-    // The address, and below it that it is the host's own: `|-- 10.1.4.150` and `/32 host LOCAL`.
-    private void FindAddresses(Dictionary<string, string> found)
-    {
-        var last = "";
-        foreach (var line in File.ReadLines($"/proc/{_first.Id}/net/fib_trie"))
-        {
-            if (line.EndsWith("/32 host LOCAL", StringComparison.Ordinal) && only.Addresses.Contains(last))
-            {
-                found[last] = "address";
-            }
-
-            last = line[(line.LastIndexOf(' ') + 1)..];
         }
     }
 

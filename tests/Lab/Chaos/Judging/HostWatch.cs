@@ -4,25 +4,26 @@ using Microkernel.EndToEnd.Hosts;
 namespace Microkernel.EndToEnd.Chaos.Judging;
 
 /// <summary>
-/// Looks at all hosts many times a second, and notes what is active on two of them. It knows nothing of the cluster
+/// Looks at all hosts again and again, and notes what is active on two of them. It knows nothing of the cluster
 /// manager: it reads the kernel's own lists of processes, mounts and addresses; proc(5).
 /// </summary>
 public sealed class HostWatch : IAsyncDisposable
 {
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
     private readonly CancellationTokenSource _end = new();
     private readonly ConcurrentQueue<string> _doubles = new();
-    private readonly ActiveThings[] _hosts;
+    private readonly IActiveThings[] _hosts;
     private readonly Task _running;
     private long _looks;
 
     /// <summary>Starts to look.</summary>
     /// <param name="hosts">The hosts, on or off.</param>
     /// <param name="only">What is looked for.</param>
-    public HostWatch(IEnumerable<Host> hosts, OnlyOnce only)
+    /// <param name="pause">The time between two looks.</param>
+    public HostWatch(IEnumerable<Host> hosts, OnlyOnce only, TimeSpan pause)
     {
-        _hosts = [.. hosts.Select(host => new ActiveThings(host, only))];
-        _running = Task.Run(RunAsync);
+        _hosts = [.. hosts.Select<Host, IActiveThings>(
+            host => host.Spec.Machine is null ? new ActiveThings(host, only) : new ActiveOnMachine(host, only))];
+        _running = Task.Run(() => RunAsync(pause));
     }
 
     /// <summary>Gets how often it has looked at all hosts.</summary>
@@ -44,14 +45,22 @@ public sealed class HostWatch : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _end.CancelAsync();
-        await _running;
+        try
+        {
+            await _running;
+        }
+        catch (OperationCanceledException)
+        {
+            // That is how it ends.
+        }
+
         _end.Dispose();
     }
 
-    private async Task RunAsync()
+    private async Task RunAsync(TimeSpan pause)
     {
         var known = new HashSet<string>();
-        while (!_end.IsCancellationRequested)
+        while (true)
         {
             var now = new HashSet<string>();
             foreach (var found in await FindDoublesAsync())
@@ -66,22 +75,22 @@ public sealed class HostWatch : IAsyncDisposable
 
             known = now;
             Interlocked.Increment(ref _looks);
-            await Task.Delay(Pause, _end.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(pause, _end.Token);
         }
     }
 
     private async Task<IEnumerable<string>> FindDoublesAsync()
     {
-        var seen = new Dictionary<string, (ActiveThings Host, string Identity)>();
+        var seen = new Dictionary<string, (IActiveThings Host, string Identity)>();
         var doubles = new List<string>();
         foreach (var host in _hosts)
         {
-            foreach (var (thing, identity) in await host.LookAsync())
+            foreach (var (thing, identity) in await host.LookAsync(_end.Token))
             {
                 // It may have moved between the two looks: only what is still there, and the same, was there all the
                 // time.
                 if (!seen.TryAdd(thing, (host, identity)) && seen[thing] is var (first, before)
-                    && (await first.LookAsync()).GetValueOrDefault(thing) == before)
+                    && (await first.LookAsync(_end.Token)).GetValueOrDefault(thing) == before)
                 {
                     doubles.Add($"{thing} was active on {first.Name} ({before}) and {host.Name} ({identity}) at once");
                 }

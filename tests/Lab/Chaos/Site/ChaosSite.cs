@@ -24,7 +24,8 @@ public sealed class ChaosSite : IAsyncDisposable
         Disks = new SharedDisks(
             Directory.CreateDirectory(Path.Combine(lab.Directory, "shared", "disks")).FullName);
         Watch = new HostWatch(
-            Nodes.Select(node => node.Host), SharedDisks.SignsOfUse with { Addresses = [Address] });
+            Nodes.Select(node => node.Host), SharedDisks.SignsOfUse with { Addresses = [Address] },
+            TimeSpan.FromMilliseconds(20));
     }
 
     /// <summary>Gets the lab.</summary>
