@@ -123,6 +123,23 @@ public sealed class VerdictTests
         Assert.Equal("MK-MAINTENANCE", Assert.Single(Fault.Among(status.Problems)).Cause.Code);
     });
 
+    [Theory]
+    [InlineData("40 copying the image", "MK-IN-TRANSITION")]
+    [InlineData("", "MK-RESOURCE-DOWN")]
+    public void NewGuest_WithoutAGoodCopy_IsAnOutageUnlessItsVolumeIsBeingFilled(string progress, string code) =>
+        Play(stage =>
+        {
+            stage.Then("""
+                Resource disk = clone: {}; Resource db =; Order after = first: disk, then: db;
+                Location copy = resource: db, rules: [{ score: -INFINITY,
+                    when: { terms: [{ attribute: { attribute: 'promotion:disk', comparison: NotDefined } }] } }]
+                """.ReplaceLineEndings(" "), force: true);
+
+            Report("progress:disk", progress, "n1")(stage);
+
+            Assert.Equal([code], Script.Status(stage.Script.Leader).Problems.Select(problem => problem.Code));
+        });
+
     [Fact]
     public void Outage_WhileAnotherResourceStarts_KeepsItsProblem() => Play(stage =>
     {

@@ -37,8 +37,7 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
     public bool AwaitsOperator(ResourceStatus resource) =>
         plan?.Demands.GetValueOrDefault(resource.Name)?.Shortfall is { } lack && lack.Cause switch
         {
-            ShortfallCause.Reserved when status.Maintenance =>
-                RecordsOf(resource).All(record => record.StartSequence == 0),
+            ShortfallCause.Reserved when status.Maintenance => HasNeverStarted(resource),
             ShortfallCause.Drained or ShortfallCause.Reserved =>
                 lack.Nodes.All(IsDrainedOnRequest) && Pins.AreDeclared(lack, snapshot),
             _ => false,
@@ -46,8 +45,19 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
 
     /// <summary>Whether it waits for a new volume or database, whose agent works without an action.</summary>
     public bool AwaitsFirstPrimary(ResourceStatus resource) =>
-        plan?.Demands.GetValueOrDefault(resource.Name)?.Shortfall is { Cause: ShortfallCause.ReplicaNotReady } lack
-        && Resources[lack.Resource].Any(clone => LastInterruptionOf(clone) == 0 && Include(clone) && IsAtWork(clone));
+        plan?.Demands.GetValueOrDefault(resource.Name)?.Shortfall is { } lack
+        && AwaitedBy(resource, lack).SelectMany(name => Resources[name])
+            .Any(clone => LastInterruptionOf(clone) == 0 && Include(clone) && IsAtWork(clone));
+
+    /// <summary>A guest needs no primary: a rule holds up its first start until its volumes are filled.</summary>
+    private IEnumerable<string> AwaitedBy(ResourceStatus resource, Shortfall lack) =>
+        lack.Cause == ShortfallCause.ReplicaNotReady ? [lack.Resource]
+        : HasNeverStarted(resource)
+            ? snapshot.OfKind(Kind.Order).Where(one => one.Order.Then == lack.Resource).Select(one => one.Order.First)
+        : [];
+
+    private bool HasNeverStarted(ResourceStatus resource) =>
+        RecordsOf(resource).All(record => record.StartSequence == 0);
 
     private bool IsAtWork(ResourceStatus clone) =>
         snapshot.Find(Kind.Resource, clone.Name)?.Metadata.Generation == 1
