@@ -17,7 +17,7 @@ internal static class Eraser
     public static async Task EraseAsync(string device, long sizeMiB, Action<string> progress, CancellationToken ended)
     {
         var canUnmap = true;
-        foreach (var (percent, range) in Steps(device, sizeMiB))
+        foreach (var (percent, range) in Steps(device, sizeMiB, StepTime))
         {
             progress($"{percent} erasing");
             canUnmap = canUnmap && await TryUnmapAsync(range, ended);
@@ -28,12 +28,12 @@ internal static class Eraser
         }
     }
 
-    /// <summary>Returns whether the disk has unmapped all of it in time.</summary>
+    /// <summary>Returns whether the disk has unmapped all of it in time. DRBD must not have the device.</summary>
     public static async Task<bool> TryUnmapAsync(
         string device, long sizeMiB, TimeSpan patience, CancellationToken ended)
     {
         var begun = Stopwatch.GetTimestamp();
-        foreach (var (_, range) in Steps(device, sizeMiB))
+        foreach (var (_, range) in Steps(device, sizeMiB, patience / 4))
         {
             if (Stopwatch.GetElapsedTime(begun) > patience || !await TryUnmapAsync(range, ended))
             {
@@ -48,7 +48,7 @@ internal static class Eraser
         (await Fallocate.TryRunAsync(ended, ["--punch-hole", .. range])).ExitCode == 0;
 
     /// <summary>The size of each step follows from how long the caller took for the last.</summary>
-    private static IEnumerable<(long Percent, string[] Range)> Steps(string device, long sizeMiB)
+    private static IEnumerable<(long Percent, string[] Range)> Steps(string device, long sizeMiB, TimeSpan stepTime)
     {
         for (long doneMiB = 0, stepMiB = FirstStepMiB; doneMiB < sizeMiB;)
         {
@@ -56,7 +56,7 @@ internal static class Eraser
             var lengthMiB = Math.Min(stepMiB, sizeMiB - doneMiB);
             yield return (100 * doneMiB / sizeMiB, [$"--offset={doneMiB}M", $"--length={lengthMiB}M", device]);
             doneMiB += stepMiB;
-            var factor = Math.Min(16, StepTime / Stopwatch.GetElapsedTime(begun));
+            var factor = Math.Min(16, stepTime / Stopwatch.GetElapsedTime(begun));
             stepMiB = Math.Max(FirstStepMiB, (long)(stepMiB * factor));
         }
     }
