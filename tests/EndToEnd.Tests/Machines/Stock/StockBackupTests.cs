@@ -15,7 +15,9 @@ public sealed class StockBackupTests(KeptCluster kept) : StockTest(kept)
             $"create vm debian --memory 384M --disk fast:768M --image {Images}/debian.qcow2 --ssh-keys key.pub"
             + " --bridge br0 --address 10.1.4.20/24 --gateway 10.1.4.100");
         Assert.Contains("default via 10.1.4.100", await SshAsync("10.1.4.20", "ip route"), StringComparison.Ordinal);
-        await SshAsync("10.1.4.20", "(for n in $(seq 9999); do seq $n >file$n; sync; sleep 1; done) &>/dev/null &");
+        await SshAsync(
+            "10.1.4.20",
+            "(while seq $((++n)) >file$n; do sync; sleep 1; done) &>/dev/null & until [ -s file2 ]; do sleep 1; done");
         var host = await HostOfAsync("debian");
 
         await MkctlAsync("vm backup debian --to /var/backups");
