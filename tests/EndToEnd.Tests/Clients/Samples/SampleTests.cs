@@ -6,6 +6,9 @@ namespace Microkernel.Clients.Tests.Samples;
 [Collection(nameof(ClusterOfOne))]
 public sealed class SampleTests(ClusterOfOne cluster)
 {
+    public static MatrixTheoryData<string, string> ReleasedClients =>
+        new(["f2092095", "2562fa80"], ["python", "typescript", "go", "csharp"]);
+
     [Theory]
     [InlineData("python")]
     [InlineData("python-current")]
@@ -17,16 +20,13 @@ public sealed class SampleTests(ClusterOfOne cluster)
         PlayAsync(language, BuiltLibraries.Current, resource: language);
 
     [Theory]
-    [InlineData("python")]
-    [InlineData("typescript")]
-    [InlineData("go")]
-    [InlineData("csharp")]
-    public async Task ReleasedClient_WithTheLibraryOfItsRelease_ListsStopsAndFollows(string language)
+    [MemberData(nameof(ReleasedClients))]
+    public async Task ReleasedClient_WithTheLibraryOfItsRelease_ListsStopsAndFollows(string release, string language)
     {
         using var checkout = new TestFolder();
-        await Shell.RunAsync(Repository.Root, $"git archive f2092095 | tar --extract --directory {checkout.Path}");
+        await Shell.RunAsync(Repository.Root, $"git archive {release} | tar --extract --directory {checkout.Path}");
 
-        await PlayAsync(language, new(checkout.Path), resource: $"{language}-released");
+        await PlayAsync(language, new(checkout.Path), resource: $"{language}-{release}");
     }
 
     private async Task PlayAsync(string language, BuiltLibraries libraries, string resource)
