@@ -7,7 +7,9 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 QUICK = "quick"
+# A part has to fit into a run of continuous integration, unless it needs virtual machines, whose setup is worth sharing.
 MINUTES_MAX = 14
+MACHINES_ROUND, MACHINES_MINUTES_MAX = 2, 60
 
 
 @dataclass
@@ -72,8 +74,9 @@ class Table:
         """What is wrong with the table, given all tests."""
         claimed = set()
         for part in self.parts.values():
-            if part.minutes > MINUTES_MAX:
-                yield f"part {part.name} takes {part.minutes} minutes; expected at most {MINUTES_MAX}: divide it"
+            limit = MACHINES_MINUTES_MAX if part.round == MACHINES_ROUND else MINUTES_MAX
+            if part.minutes > limit:
+                yield f"part {part.name} takes {part.minutes} minutes; expected at most {limit}: divide it"
             for name in part.tests:
                 if name in claimed:
                     yield f"'{name}' is named twice"

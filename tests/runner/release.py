@@ -25,6 +25,6 @@ def parse(text, table):
     for name, line in fields["parts"].items():
         part = table.parts[name]
         needs = [packaged, *(need for need in part.needs if need != packaged)]
-        narrowed = {"commands": [line]} if isinstance(line, str) else {"only": line}
+        narrowed = line if isinstance(line, dict) else {"only": line}
         chosen.append(replace(part, needs=needs, **narrowed))
     return Check(chosen)

@@ -61,7 +61,9 @@ class PartsTests(unittest.TestCase):
         self.assertEqual((0, 1), (len(check.faults(tests)), len(check.faults(tests[:1]))))
 
     def test_a_line_of_the_release_check_may_replace_the_command_of_its_part(self):
-        self.assertEqual(["run --short"], release.parse('parts = { power = "run --short" }', self.table).parts[0].commands)
+        part, = release.parse('parts.power = { commands = ["run --long"], minutes = 50 }', self.table).parts
+
+        self.assertEqual((["run --long"], 50), (part.commands, part.minutes))
 
     def test_touched_parts_come_by_weight_and_machines_last(self):
         def touched(weights):

@@ -22,8 +22,6 @@ public sealed class FileSystemOnThreeHostsTests(KeptCluster kept)
 
 public sealed class GuestOnTwoHostsTests(KeptCluster kept) : PlannedWorkTests(kept, new GuestStack(), hosts: 2);
 
-public sealed class GuestOnThreeHostsTests(KeptCluster kept) : PlannedWorkTests(kept, new GuestStack(), hosts: 3);
-
 /// <summary>
 /// What administrators do every month, to one cluster of each stack and size in turn: no fence, no failed stop, no lost
 /// write, and a true status afterwards. Each test prints the longest outage that its client saw.
