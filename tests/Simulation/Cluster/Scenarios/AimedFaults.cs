@@ -102,9 +102,10 @@ internal sealed class AimedFaults(Script script)
         }
     }
 
+    /// <summary>Forced, because the faults may have left a resource no other host.</summary>
     private void Evacuate(SimulatedHost host, int seconds)
     {
-        script.Change(Kind.Node, host.Name, one => one.Node.Standby = true);
+        script.Change(Kind.Node, host.Name, one => one.Node.Standby = true, force: true);
         script.Wait(seconds);
         script.Change(Kind.Node, host.Name, one => one.Node.Standby = false);
     }

@@ -141,14 +141,15 @@ internal sealed class Script(ClusterWorld world)
     }
 
     /// <summary>Changes a declared object, on whichever core takes it.</summary>
-    public void Change(Object.SpecOneofCase kind, string name, Action<Object> change) =>
+    public void Change(Object.SpecOneofCase kind, string name, Action<Object> change, bool force = false) =>
         Insist($"changes {name}", async core =>
         {
             var found = core.Snapshot.Find(kind, name)?.Clone()
                 ?? throw new RpcException(new Grpc.Core.Status(StatusCode.NotFound, name));
             change(found);
             world.Tell("operator", $"{name} is to be {found.Spec()}");
-            await core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { found } }, audit: null, core.Process.Ended);
+            await core.Get<ObjectWriter>()
+                .ApplyAsync(new() { Objects = { found }, Force = force }, audit: null, core.Process.Ended);
         });
 
     /// <summary>The host that a resource is active on.</summary>
