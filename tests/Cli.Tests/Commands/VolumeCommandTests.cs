@@ -129,6 +129,40 @@ public class VolumeCommandTests
             $"{name} uses data");
 
     [Fact]
+    public Task Destroy_AGuestNamesItWithoutATie_IsRefused() => AssertDestroyIsRefusedAsync(
+        [StorageObjects.Resource("mail", GuestObjects.Agent, new() { ["volumes"] = "data" })], "mail uses data");
+
+    [Theory]
+    [InlineData("Secondary", true)]
+    [InlineData("Primary", false)]
+    public async Task Destroy_OfAGuestsEarlierDisk_TakesItsTiesAlongOnceItIsClosed(string role, bool isDeleted)
+    {
+        await using var cluster = await StartAsync(GuestObjects.Uses("web", "data"));
+        var host = new NodeStatus(Node("a")) { Attributes = { ["volume:data"] = $"16 {role} complete" } };
+        cluster.Answer<GetStatusRequest>(_ => new GetStatusResponse { Quorate = true, Nodes = { host, Node("b") } });
+
+        await cluster.RunAsync("volume", "destroy", "data", "--yes");
+
+        string[] all = ["data", "web-with-data", "web-after-data", "web-needs-good-copy-of-data"];
+        Assert.Equal(isDeleted ? all : [], Deleted(cluster).Intersect(all));
+    }
+
+    [Fact]
+    public async Task Set_OfAGuestsVolumes_TiesItToTheNewOne()
+    {
+        await using var cluster = await StartAsync();
+        var guest = GuestObjects.Guest("web", new() { ["volumes"] = "web-disk0" })[0];
+        cluster.Answer<GetRequest>(_ => new GetResponse { Object = guest });
+        cluster.Answer<ApplyRequest>(_ => new ApplyResponse());
+
+        await cluster.RunAsync("set", "resource/web", "volumes=data", "--force");
+
+        Assert.Equal(
+            ["web", "web-with-data", "web-after-data", "web-needs-good-copy-of-data"],
+            cluster.Requests.OfType<ApplyRequest>().First().Objects.Select(one => one.Metadata.Name));
+    }
+
+    [Fact]
     public async Task DeleteGuest_KeepsASecretOfAFittingNameThatItDoesNotUse()
     {
         await using var cluster = await StartAsync(

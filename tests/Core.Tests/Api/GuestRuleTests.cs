@@ -1,4 +1,6 @@
 using Microkernel.Api.Admitting;
+using Microkernel.Core.Tests.Transitions;
+using Microkernel.Kernel.State;
 
 namespace Microkernel.Core.Tests.Api;
 
@@ -14,4 +16,21 @@ public sealed class GuestRuleTests
         string firstBefore, string firstAfter, string secondBefore, string secondAfter, bool? isRisk) => Assert.Equal(
         isRisk,
         GuestRule.Judge("web", [new("a", firstBefore, firstAfter), new("b", secondBefore, secondAfter)])?.IsRisk);
+
+    [Theory]
+    [InlineData("disk0", "disk0", false)]
+    [InlineData("disk0", "disk0b", null)]
+    [InlineData("other", "other", null)]
+    public void OtherVolume_OfAGuestThatWasTiedToItsOwn_IsRefusedWithoutATie(
+        string tiedBefore, string tiedAfter, bool? isRisk)
+    {
+        Assert.Equal(
+            isRisk, GuestRule.Untied(Guest("disk0"), Guest("disk0b"), Tied(tiedBefore), Tied(tiedAfter))?.IsRisk);
+
+        static V1.Object Guest(string volume) =>
+            new() { Metadata = new() { Name = "web" }, Resource = new() { Parameters = { ["volumes"] = volume } } };
+
+        static ClusterSnapshot Tied(string volume) =>
+            Snapshots.Online("a").Declare("tie", tie => tie.Order = new() { First = volume, Then = "web" });
+    }
 }

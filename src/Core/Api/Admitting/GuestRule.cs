@@ -5,9 +5,11 @@ using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Api.Admitting;
 
-/// <summary>The hosts of a guest check its new parameters, as they do before a guest is created.</summary>
+/// <summary>An edit of a guest gets the checks of a creation: of its volumes, and by its hosts.</summary>
 internal static class GuestRule
 {
+    private static readonly string[] VolumeParameters = ["volumes", "state-volume"];
+
     /// <summary>What a host has against a guest, before and after an edit; empty for nothing.</summary>
     internal sealed record Answer(string Node, string Before, string After);
 
@@ -19,7 +21,9 @@ internal static class GuestRule
             let old = change.Before.Find(Object.SpecOneofCase.Resource, next.Name())
             where old?.Resource.Agent == Defaults.GuestAgent
                 && !old.Resource.Parameters.Equals(next.Resource.Parameters)
-            select JudgeAsync(old, next);
+            select Untied(old, next, change.Before, change.After) is { } untied
+                ? Task.FromResult<Objection?>(untied)
+                : JudgeAsync(old, next);
         return [.. (await Task.WhenAll(edits)).OfType<Objection>()];
 
         async Task<Objection?> JudgeAsync(Object old, Object next) => Judge(
@@ -38,9 +42,29 @@ internal static class GuestRule
         return obstacles.Length == 0 ? null : new($"{obstacles}. Fix that first", IsRisk: !losesAll);
     }
 
+    /// <summary>A volume without an order could be stopped beneath its guest. Pure.</summary>
+    /// <remarks>A guest that has always been ordered in another way, as through a group, is left to its author.</remarks>
+    public static Objection? Untied(Object old, Object next, ClusterSnapshot before, ClusterSnapshot after)
+    {
+        return !UntiedOf(old, before).Any() && UntiedOf(next, after).FirstOrDefault() is { } volume
+            ? new($"{next.Name()} would use {volume} without being tied to it. Apply the volume's constraints together"
+                + " with this edit, or use 'mkctl set', which adds them", IsRisk: false)
+            : null;
+
+        static IEnumerable<string> UntiedOf(Object guest, ClusterSnapshot snapshot) => VolumesOf(guest).Except(
+            snapshot.OfKind(Object.SpecOneofCase.Order).Where(one => one.Order.Then == guest.Name())
+                .Select(one => one.Order.First));
+    }
+
+    private static IEnumerable<string> VolumesOf(Object guest) =>
+        from parameter in VolumeParameters
+        from volume in guest.Resource.Parameters.GetValueOrDefault(parameter, "")
+            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
+        select volume;
+
     private static IEnumerable<string> HostsOf(Object guest, ClusterSnapshot snapshot)
     {
-        var volume = guest.Resource.Parameters.GetValueOrDefault("volumes", "").Split(',')[0].Trim();
+        var volume = VolumesOf(guest).FirstOrDefault();
         return ActiveState.Anywhere(snapshot).Where(copy => InstanceNames.ResourceOf(copy.Key.Resource) == volume)
             .Select(copy => copy.Key.Node).Distinct().Order(StringComparer.Ordinal);
     }

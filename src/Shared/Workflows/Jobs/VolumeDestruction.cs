@@ -22,11 +22,19 @@ public sealed record VolumeDestruction(Pool Pool, IReadOnlyList<V1.Object> Objec
         var pool = storage.PoolNamed(Storage.PoolOf(storage.Find("volume", StorageObjects.VolumeAgent, name)));
         string[] own = [name, .. new VolumeUsers(storage.All, name).Names];
         var objects = StorageObjects.WithConstraints(storage.All, own);
-        return storage.All.Except(objects).FirstOrDefault(one => own.Contains(one.Colocation?.With)) is { } use
-            ? throw Mistakes.Refused(
-                "volume", $"{use.Colocation.Resource} uses {name}",
-                "Delete that first. For a guest: mkctl vm delete NAME")
-            : new(pool, objects);
+        var guests = storage.OfAgent(GuestObjects.Agent).ToLookup(one => GuestObjects.VolumesOf(one).Contains(name));
+        if (Storage.CopiesOf(storage.Status, name) is [_, ..] copies && !copies.Exists(copy => copy.IsInUse))
+        {
+            // A guest that was given other disks keeps its ties to this one until now.
+            objects.AddRange(guests[false].SelectMany(one => GuestReversion.Ties(storage.All, one.Name(), [name])));
+        }
+
+        var user = guests[true].FirstOrDefault()?.Name()
+            ?? storage.All.Except(objects).FirstOrDefault(o => own.Contains(o.Colocation?.With))?.Colocation.Resource;
+        return user is null
+            ? new(pool, objects)
+            : throw Mistakes.Refused(
+                "volume", $"{user} uses {name}", "Delete that first. For a guest: mkctl vm delete NAME");
     }
 
     /// <exception cref="MistakeException">Something of it runs that the cluster must leave alone.</exception>

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Model;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Changes;
 
@@ -49,6 +50,7 @@ internal sealed class SetCommand : ChangeCommand
         var item = await DeclaredObjects.FindAsync(session, session.Value(_name), cancellation);
         var known = FieldChanges.ParametersOf(item)?.Keys.ToHashSet() ?? [];
         var agent = item.Resource?.Agent;
+        var volumes = VolumesOf(item);
         foreach (var (key, value) in assignments)
         {
             FieldChanges.Set(item, key, value);
@@ -71,6 +73,9 @@ internal sealed class SetCommand : ChangeCommand
         }
 
         _operations.ApplyTo(session, item);
-        return [item];
+        return [item, .. VolumesOf(item).Except(volumes).SelectMany(one => GuestObjects.Uses(item.Name(), one))];
     }
+
+    private static string[] VolumesOf(V1.Object item) =>
+        item.Resource?.Agent == Defaults.GuestAgent ? GuestObjects.VolumesOf(item) : [];
 }
