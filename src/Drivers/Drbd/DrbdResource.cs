@@ -220,7 +220,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
             : $"mkctl pool replace {Volume.Volume.Pool} {node}=DISK";
         return state.Disks.Any(disk => disk.IsLost)
             ? (Diskless,
-                $"{node} has lost its disk and works with that of its peer: replace it, then {remedy}")
+                $"{node} has lost its disk and depends on that of its peer: replace it, then {remedy}")
             : null;
     }
 

@@ -84,6 +84,11 @@ internal sealed class LocalPool(string name, IStatePublisher state)
         await Lvm.RunAsync(deadline, "vgcreate", $"--physicalextentsize={PoolContents.ExtentMiB}m", Group, disk);
     }
 
+    /// <summary>A disk that returns is another device, and its volumes are still mapped to the old one.</summary>
+    /// <remarks>It cannot be cancelled, because that could leave a volume suspended.</remarks>
+    public Task RefreshAsync() =>
+        InTurnAsync(() => Lvm.RunAsync(CancellationToken.None, "vgchange", "--refresh", Group), CancellationToken.None);
+
     /// <summary>Returns what a volume's start has to know, and activates the pool's logical volumes.</summary>
     public async Task<PoolContents> SurveyAsync(string volume, CancellationToken deadline) =>
         Known(volume) ?? await InTurnAsync(

@@ -15,6 +15,9 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
     /// <summary>What the store has for each running pool and declared path, so that monitors need not ask.</summary>
     private readonly ConcurrentDictionary<(string Pool, string Path), DiskRecord> _records = [];
 
+    /// <summary>Pools whose disk LVM has missed.</summary>
+    private readonly ConcurrentDictionary<string, bool> _unfound = [];
+
     private readonly MissingCopies _missing = new();
     private readonly LvmReports _reports = new();
 
@@ -112,10 +115,23 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
             setup.State.Publish(PeerCopy.Lost(name, mirrored));
             if (contents is not null)
             {
+                if (setup.Session.IsActive && _unfound.ContainsKey(name))
+                {
+                    await _reports.ReadAsync(name, _ => RefreshAsync(), operation.Timeout / 4, deadline);
+                }
+
                 var peer = PoolSpec.Read(name, operation.Parameters).Hosts.First(host => host.Node != operation.Node);
                 var wrongDisk = await _reports.ReadAsync(
                     name, ended => WrongDiskAsync(pool, operation, ended), operation.Timeout / 4, deadline);
                 return wrongDisk ?? _missing.ProblemOf(name, contents, new(operation.Nodes, peer.Node));
+            }
+
+            _unfound[name] = true;
+            if (setup.Session.IsActive && operation.Action == ResourceAction.Monitor)
+            {
+                // An idle copy would otherwise count as good until its next write.
+                await _reports.ReadAsync(
+                    name, ended => volumes.DetachUnreadableAsync(name, ended), operation.Timeout / 4, deadline);
             }
 
             trouble = _records.GetValueOrDefault((name, DeclaredDisk(operation))) is { Disk: [_, ..] disk }
@@ -133,6 +149,12 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
                 ? "Take the disk that was replaced out of the host. The pool then continues by itself."
                 : $"If the disk has failed, install an empty one and run: mkctl pool replace {name} {operation.Node}=DISK")
         { IsCritical = true };
+
+        async Task<bool> RefreshAsync()
+        {
+            await pool.RefreshAsync();
+            return _unfound.TryRemove(name, out _);
+        }
     }
 
     private async Task<ResourceProblem?> WrongDiskAsync(

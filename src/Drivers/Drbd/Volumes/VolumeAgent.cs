@@ -13,6 +13,8 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 {
     private const string LinkFolder = "/dev/microkernel";
 
+    private static readonly HostTool Dd = new("dd", "coreutils", DrbdParts.ToolTimeout);
+
     private readonly ConcurrentDictionary<string, RunningVolume> _running = [];
     private readonly VolumeNumbers _numbers = new(setup.Session);
 
@@ -85,6 +87,26 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         {
             await DrbdParts.Drbdadm.TryRunAsync(deadline, "detach", name);
         }
+    }
+
+    /// <summary>Takes only those that cannot be read, since LVM may also miss a pool whose disk is sound.</summary>
+    /// <returns>Whether there was one.</returns>
+    public async Task<bool> DetachUnreadableAsync(string pool, CancellationToken deadline)
+    {
+        var hasFound = false;
+        foreach (var resource in replication.Resources.Where(
+            one => one.Volume?.Volume.Pool == pool && one.Last?.Disks.Any(disk => !disk.IsLost) == true))
+        {
+            var read = await Dd.TryRunAsync(
+                deadline, $"if={resource.Volume!.Volume.Disk}", "of=/dev/null", "bs=4k", "count=1", "iflag=direct");
+            if (read.Output.Contains("Input/output error", StringComparison.Ordinal))
+            {
+                hasFound = true;
+                await DrbdParts.Drbdadm.TryRunAsync(deadline, "detach", resource.Name);
+            }
+        }
+
+        return hasFound;
     }
 
     /// <summary>Removes this host's copy of a volume, and all that is known about it.</summary>

@@ -30,10 +30,20 @@ public sealed class StockHostTests(KeptCluster kept) : StockTest(kept)
         await CreateGuestAsync("right", format: "vhdx");
         await PlaceAsync("left", N1);
         await PlaceAsync("right", N2);
+        await MkctlAsync("create volume idle fast:8M");
 
-        await N2.RunAsync($"echo 1 >/sys/block/$(basename $(readlink {PoolStack.Disk}))/device/../remove");
+        var removal = $"echo 1 >/sys/block/$(basename $(readlink {PoolStack.Disk}))/device/../remove";
+        await N2.RunAsync(removal);
+        await ReportsAsync("MK-DRBD-DISKLESS", "idle");
+        await N2.RunAsync("echo 1 >/sys/bus/pci/rescan");
+        await WaitForAsync(status => status.Problems.All(one => one.Code != "MK-POOL-DISK"), "the disk is back");
+        await N2.RunAsync("for one in idle left-disk0 right-disk0; do drbdadm attach $one; done");
+        await WaitForAsync(status => status.Problems.Count == 0, "its copies are used again");
+
+        await N2.RunAsync(removal);
         await ReportsAsync("MK-DRBD-DISKLESS", "left");
         await ReportsAsync("MK-DRBD-DISKLESS", "right");
+        await ReportsAsync("MK-DRBD-DISKLESS", "idle");
         await RefusedAsync("move left n2", "not possible");
         await N2.PowerOffAsync(Cancellation);
         File.Delete(Path.Combine(N2.Home, "DATA.disk"));
@@ -46,6 +56,7 @@ public sealed class StockHostTests(KeptCluster kept) : StockTest(kept)
 
         Assert.Equal((1, 1), (await BootsAsync("left", N2), await BootsAsync("right", N2)));
         await DeleteGuestsAsync("left", "right");
+        await MkctlAsync("volume destroy idle --yes");
     }
 
     [Fact(Explicit = true)]
