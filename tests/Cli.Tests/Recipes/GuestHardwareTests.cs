@@ -9,6 +9,7 @@ namespace Microkernel.Cli.Tests.Recipes;
 public sealed class GuestHardwareTests : IClusterReader
 {
     private readonly Site _site = new();
+    private string _kept = "";
 
     [Theory]
     [InlineData("", "pc-i440fx-7.2", null)]
@@ -24,6 +25,22 @@ public sealed class GuestHardwareTests : IClusterReader
         Assert.Equal(state, guest.GetValueOrDefault("state-volume"));
         Assert.Contains("backup-series", guest);
         Assert.Equal("false", guest["sleep"]);
+    }
+
+    [Theory]
+    [InlineData(" web-disk0=8 web-state=8", "web-disk0 web-state")]
+    [InlineData(" web-disk0b=8 web-state-b=8 web-disk01=8", "web-disk0b web-state-b")]
+    [InlineData(" web-disk0=8 web-disk0b=8", null)]
+    public async Task NewGuest_ThatReusesData_TakesWhatARevertHasLeft_AndNeverGuesses(string kept, string? volumes)
+    {
+        _kept = kept;
+        var recipe = new GuestRecipe { Name = "web", Memory = "1G", Firmware = "uefi", Reuse = true };
+        recipe.Disks.Add(new GuestRecipe.Types.Disk { Pool = "fast", Size = "8M" });
+
+        var answer = await RecipeBook.ExpandAsync(new() { Guest = recipe }, this, CancellationToken.None);
+
+        var guest = answer.Objects.FirstOrDefault()?.Resource.Parameters;
+        Assert.Equal(volumes, guest is null ? null : $"{guest["volumes"]} {guest["state-volume"]}");
     }
 
     [Theory]
@@ -53,8 +70,12 @@ public sealed class GuestHardwareTests : IClusterReader
     Task<IReadOnlyList<V1.Object>> IClusterReader.ListAsync(CancellationToken cancellation) =>
         _site.ListAsync(cancellation);
 
-    Task<GetStatusResponse> IClusterReader.GetStatusAsync(CancellationToken cancellation) =>
-        _site.GetStatusAsync(cancellation);
+    async Task<GetStatusResponse> IClusterReader.GetStatusAsync(CancellationToken cancellation)
+    {
+        var status = await _site.GetStatusAsync(cancellation);
+        status.Nodes.ToList().ForEach(node => node.Attributes["pool:fast"] += _kept);
+        return status;
+    }
 
     Task<InstructResourceResponse> IClusterReader.InstructAsync(
         InstructResourceRequest request, CancellationToken cancellation) =>

@@ -14,8 +14,8 @@ internal static class NewGuest
         GuestRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
     {
         Check(recipe);
-        var volumes = recipe.Disks.Select((_, index) => $"{recipe.Name}-disk{index}").ToList();
-        var parameters = ParametersOf(recipe, volumes);
+        var volumes = recipe.Disks.Select((_, index) => NameOf($"disk{index}", "")).ToList();
+        var parameters = ParametersOf(recipe, volumes, () => NameOf("state", "-"));
         var objects = GuestObjects.Guest(recipe.Name, parameters).ToList();
         if (recipe.HasUserData)
         {
@@ -65,6 +65,24 @@ internal static class NewGuest
         }
 
         return objects;
+
+        string NameOf(string part, string joint) =>
+            recipe.Reuse ? KeptName($"{recipe.Name}-{part}", joint, storage) : $"{recipe.Name}-{part}";
+    }
+
+    /// <summary>Returns the name under which a deleted volume's data is kept. A revert has added a letter.</summary>
+    private static string KeptName(string name, string joint, Storage storage)
+    {
+        var kept = storage.Pools.SelectMany(pool => pool.Stored).Except(storage.All.Select(one => one.Name()));
+        return kept.Where(one => one == name || (one[..^1] == name + joint && char.IsAsciiLetterLower(one[^1])))
+            .Order(StringComparer.Ordinal).ToArray() switch
+        {
+            [] => name,
+            [var only] => only,
+            var several => throw Mistakes.Refused(
+                "reuse", $"The data of {string.Join(" and ", several)} is kept, and only one can be this disk",
+                "Apply the guest's manifest, or first remove the others with 'mkctl volume destroy'."),
+        };
     }
 
     private static void Check(GuestRecipe recipe)
@@ -104,7 +122,7 @@ internal static class NewGuest
         }
     }
 
-    private static Dictionary<string, string> ParametersOf(GuestRecipe recipe, List<string> volumes)
+    private static Dictionary<string, string> ParametersOf(GuestRecipe recipe, List<string> volumes, Func<string> state)
     {
         var isWindows = recipe.Profile == "windows";
         var firmware = recipe.Firmware.Length == 0 && isWindows ? "uefi-secure" : recipe.Firmware;
@@ -123,7 +141,7 @@ internal static class NewGuest
             ["profile"] = recipe.Profile,
             ["firmware"] = firmware,
             ["tpm"] = hasTpm ? "true" : "",
-            ["state-volume"] = hasTpm || firmware is not ("" or "bios") ? $"{recipe.Name}-state" : "",
+            ["state-volume"] = hasTpm || firmware is not ("" or "bios") ? state() : "",
         }.Where(pair => pair.Value.Length > 0).ToDictionary();
     }
 }
