@@ -131,10 +131,6 @@ internal sealed partial class DomainAgent : IResourceAgent
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
                 var backup = _running.Backups.Request(guest, operation.Meta.GetValueOrDefault("directory"));
                 return new(Outcome.Ok, ResourceState.Started, backup);
-            case ResourceAction.Monitor when mayChange && !Recurs(operation):
-                // "mkctl cleanup" probes it.
-                _guests.Problems.Set(guest.Name, ProblemSource.PowerCut, null);
-                break;
             default:
                 break;
         }

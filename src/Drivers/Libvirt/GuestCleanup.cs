@@ -60,10 +60,14 @@ internal sealed class GuestCleanup(
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             var reason = e is OperationCanceledException ? "that takes too long" : e.Message.TrimEnd('.');
+            var isShared = Find(guest)?.Volumes.Any(volumes.IsShared) == true;
+            var harm = isShared
+                ? "but its volumes can be written on both hosts until they are closed here"
+                : "and cannot start on another until its volumes are closed here";
             problems.Set(guest, ProblemSource.Cleanup, new(
-                "MK-GUEST-CLEANUP",
-                $"{guest} has stopped, but cannot start on another host until its volumes are closed: {reason}.",
-                "End what holds a volume open, such as a mount or kpartx. The driver keeps trying."));
+                "MK-GUEST-CLEANUP", $"{guest} has left this host, {harm}: {reason}.",
+                "End what holds a volume open, such as a mount or kpartx. The driver keeps trying.")
+            { IsCritical = isShared });
         }
     }
 

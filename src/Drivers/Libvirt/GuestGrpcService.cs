@@ -31,6 +31,12 @@ internal sealed class GuestGrpcService(
         AnswerAsync(async () =>
         {
             var process = await FindAsync(request.Guest, context.CancellationToken);
+            var state = await hypervisor.StateAsync(process, Patience, context.CancellationToken);
+            if (state?.StartsWith("paused", StringComparison.Ordinal) == true)
+            {
+                throw new ResourceActionException($"{process.Name} is {state}, and would stay so; see 'mkctl status'");
+            }
+
             await hypervisor.VirshAsync(context.CancellationToken, "reset", $"{process.Id}");
             return new ResetGuestResponse();
         });

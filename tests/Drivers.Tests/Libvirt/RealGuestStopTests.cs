@@ -31,8 +31,10 @@ public sealed class RealGuestStopTests(LibvirtHost host) : IClassFixture<Libvirt
         Assert.Equal((Outcome.Ok, ResourceState.Stopped), (stopped.Outcome, stopped.State));
         Assert.Matches("MK-GUEST-CLEANUP .*held open", ProblemIn(stopped));
         await host.ReplaceDriverAsync();
-        await host.ReportsAsync("problem:held", "MK-GUEST-CLEANUP");
-        await host.RunAsync("rm held.held");
+        await host.ReportsAsync("problem:held", "warning MK-GUEST-CLEANUP");
+        await host.RunAsync("touch held.shared");
+        await host.ReportsAsync("problem:held", "critical MK-GUEST-CLEANUP .*written on both hosts");
+        await host.RunAsync("rm held.held held.shared");
         await host.ReportsAsync("problem:held", "^$");
         Assert.False(File.Exists(host.PathOf("held.open")));
     }
@@ -69,6 +71,9 @@ public sealed class RealGuestStopTests(LibvirtHost host) : IClassFixture<Libvirt
         Assert.All(stops, stop => Assert.Equal((Outcome.Ok, ResourceState.Stopped), (stop.Outcome, stop.State)));
         Assert.All(stops, stop => Assert.Matches("MK-GUEST-POWER-CUT .* within 2s", ProblemIn(stop)));
         await Eventually.TrueAsync(() => Directory.GetFiles(host.PathOf(""), "five?.open") is [], "they are closed");
+        Assert.Contains(
+            "MK-GUEST-POWER-CUT", ProblemIn(await host.DoAsync(guests[0], ResourceAction.Monitor)),
+            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -12,7 +12,7 @@ internal sealed class GuestServiceImpl(GuestDrivers drivers, StatusBuilder statu
     : GuestService.GuestServiceBase
 {
     public override async Task<ListGuestsResponse> ListGuests(ListGuestsRequest request, ServerCallContext context) =>
-        new() { Guests = { GuestList.Of(tracker.Current.Objects.Values, await status.BuildAsync()) } };
+        new() { Guests = { GuestList.Of(tracker.Current.Planned, await status.BuildAsync()) } };
 
     public override async Task<PowerOffGuestResponse> PowerOffGuest(
         PowerOffGuestRequest request, ServerCallContext context) =>

@@ -46,7 +46,7 @@ public static class Headlines
         ["MK-FILE-REPLACED"] = "File % has replaced other content",
         ["MK-GATEWAY-HELD"] = "% waits for you to name its leader",
         ["MK-GUEST-BACKUP"] = "% has missed its backup",
-        ["MK-GUEST-CLEANUP"] = "% has stopped, but its volumes are still open",
+        ["MK-GUEST-CLEANUP"] = "% has left a host on which its volumes are still open",
         ["MK-GUEST-HOST-UUID"] = "Hosts of % have the same UUID",
         ["MK-GUEST-HUNG"] = "% does not respond",
         ["MK-GUEST-POWER-CUT"] = "% did not shut down, and lost its power",

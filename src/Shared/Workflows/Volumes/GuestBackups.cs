@@ -43,6 +43,14 @@ public static class GuestBackups
         }
 
         var found = await ListAsync(path, pool.Serving, cluster, cancellation);
+        var withoutDisk = pool.Running.Except(pool.Serving);
+        if (found is [] && await ListAsync(path, withoutDisk, cluster, cancellation) is [.., var far])
+        {
+            throw Mistakes.Refused(
+                "backup", $"Only {far.Node} has that backup, and its disk of {pool.Name} is missing",
+                $"Copy {far.Backup.Path} to {string.Join(" or ", pool.Serving)}, and name the copy.");
+        }
+
         return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
         {
             [] => throw Mistakes.NotFound(

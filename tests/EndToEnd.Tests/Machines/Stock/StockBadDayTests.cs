@@ -55,8 +55,11 @@ public sealed class StockBadDayTests(KeptCluster kept) : StockTest(kept)
         await N1.RunAsync("rm /small/rest");
         await MkctlAsync("vm revert back /target/office/back --yes");
         Assert.Equal(2, await BootsAsync("back", N1, disk: "disk0b"));
-        await MkctlAsync("volume destroy back-disk0 --yes");
-        await DeleteGuestsAsync("back");
+        await MkctlAsync("set back volumes=back-disk0 --force");
+        await RefusedAsync("volume destroy back-disk0 --yes", "back uses back-disk0");
+        Assert.Equal(4, await BootsAsync("back", N1));
+        await MkctlAsync("volume destroy back-disk0b --yes");
+        await PowerOffWhileItIsDeletedAsync("back");
     }
 
     [Fact(Explicit = true)]
@@ -126,5 +129,16 @@ public sealed class StockBadDayTests(KeptCluster kept) : StockTest(kept)
 
         Assert.Equal((1, 2), (await BootsAsync("stays", N2), await BootsAsync("again", N1)));
         await DeleteGuestsAsync("stays", "again");
+    }
+
+    private async Task PowerOffWhileItIsDeletedAsync(string guest)
+    {
+        await MkctlAsync($"set {guest} shutdown-timeout=30m");
+        await (await HostOfAsync(guest)).RunAsync($"virsh suspend {guest}");
+        await RefusedAsync($"vm reset {guest} --yes", "would stay so");
+        var deletion = MkctlAsync($"vm delete {guest}");
+        await WaitForAsync(status => status.Resources.Any(one => one.Name == guest && one.Deleted), "its deletion");
+        await MkctlAsync($"vm power-off {guest} --yes");
+        await deletion;
     }
 }
