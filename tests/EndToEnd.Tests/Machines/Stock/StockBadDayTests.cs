@@ -121,7 +121,8 @@ public sealed class StockBadDayTests(KeptCluster kept) : StockTest(kept)
         File.Delete(Path.Combine(N2.Home, "DATA.disk"));
         await N2.TurnOnAsync(Cancellation);
         await N1.RunAsync("systemd-run --unit=replace sh -c 'mkctl node replace n2 --timeout 9m >/root/join'");
-        await Cluster.EnterAsync(N2, await N1.RunAsync("until grep -s 'mkctl join' /root/join; do sleep 1; done"));
+        var join = await N1.RunAsync("until grep -s 'mkctl join' /root/join; do sleep 1; done");
+        await Cluster.EnterAsync(N2, join.Trim());
         await ReportsAsync("MK-POOL-DISK", "missing or blank");
         await MkctlAsync($"pool replace fast n2={PoolStack.Disk}");
         await InSyncAsync("stays-disk0", "again-disk0");
