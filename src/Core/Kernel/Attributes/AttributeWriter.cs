@@ -17,7 +17,8 @@ internal sealed partial class AttributeWriter(
     DriverRegistry drivers, ClusterTracker tracker, StateWriter writer, NodeIdentity self,
     ILogger<AttributeWriter> logger) : Controller
 {
-    private readonly Dictionary<AttributeOfNode, Update> _unwritten = [];
+    private readonly Dictionary<AttributeOfNode, AttributeUpdate> _unwritten = [];
+    private readonly LateWrites _late = new();
     private readonly AttributeUpdateDeduplicator _changes = new();
     private readonly FifoLock _writing = new();
 
@@ -36,7 +37,7 @@ internal sealed partial class AttributeWriter(
                 var owner = AttributeOwner.Of(snapshot, at, _unwritten.GetValueOrDefault(at)?.Driver, drivers);
                 if (owner is null || owner == driver)
                 {
-                    _unwritten[at] = new Update(driver, change);
+                    _unwritten[at] = new AttributeUpdate(driver, change);
                 }
                 else
                 {
@@ -53,16 +54,26 @@ internal sealed partial class AttributeWriter(
     public async Task FlushAsync(CancellationToken ct)
     {
         using var turn = await _writing.EnterAsync(ct);
+        _late.TakeReplaced(tracker.Current).ForEach(replaced => _unwritten.TryAdd(replaced.At, replaced.Update));
         var updates = _unwritten.ToList();
         var streamed = _changes.Streamed;
-        var writes = updates.Select(pair => WriteOf(tracker.Current, pair.Key, pair.Value)).OfType<RequestOp>()
-            .ToList();
-        if (writes.Count > 0)
+        var writes = updates.Select(pair => (pair.Key, pair.Value, Op: WriteOf(tracker.Current, pair.Key, pair.Value)))
+            .Where(write => write.Op is not null).ToList();
+        try
         {
-            // The next flush compares with the snapshot, so that has to show these writes.
-            await writer.CommitAndWaitAsync(new Transaction().Add(writes), ct);
+            if (writes.Count > 0)
+            {
+                // The next flush compares with the snapshot, so that has to show these writes.
+                await writer.CommitAndWaitAsync(new Transaction().Add(writes.Select(write => write.Op!)), ct);
+            }
+        }
+        catch
+        {
+            writes.ForEach(write => _late.Doubt(write.Key, write.Value));
+            throw;
         }
 
+        updates.ForEach(pair => _late.Settle(pair.Key, pair.Value));
         foreach (var written in updates.Where(pair => _unwritten[pair.Key] == pair.Value))
         {
             _unwritten.Remove(written.Key);
@@ -71,12 +82,17 @@ internal sealed partial class AttributeWriter(
         _changes.StoredTo(streamed);
     }
 
-    public override void Watch(Triggers on) => drivers.StateReceived += OnStateReceived;
+    public override void Watch(Triggers on)
+    {
+        on.While(_late.HaveArrived);
+        drivers.StateReceived += OnStateReceived;
+    }
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
         await FlushAsync(ct);
-        return null;
+        // One may have arrived while the flush waited.
+        return _late.HaveArrived(tracker.Current) ? TimeSpan.Zero : null;
     }
 
     /// <summary>What a restarted driver leaves out of its snapshot is not gone: only an empty value deletes.</summary>
@@ -90,7 +106,7 @@ internal sealed partial class AttributeWriter(
         }
     }
 
-    private RequestOp? WriteOf(ClusterSnapshot snapshot, AttributeOfNode at, Update update)
+    private RequestOp? WriteOf(ClusterSnapshot snapshot, AttributeOfNode at, AttributeUpdate update)
     {
         var known = snapshot.Attributes.GetValueOrDefault(at);
         if (update.Change.Value.Length == 0)
@@ -113,6 +129,4 @@ internal sealed partial class AttributeWriter(
         "Driver {Driver} may not set the attribute {Name} of {Node}: it belongs to driver {Owner}",
         EventName = "AttributeNotItsOwn")]
     private static partial void LogNotItsOwn(ILogger logger, string driver, string name, string node, string owner);
-
-    private sealed record Update(string Driver, AttributeChange Change);
 }

@@ -1,0 +1,69 @@
+using System.Reflection;
+using Etcdserverpb;
+using Microkernel.Core.Drivers;
+using Microkernel.Core.Tests.State;
+using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.State;
+using Microkernel.Store;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Microkernel.Core.Tests.Attributes;
+
+public sealed class AttributeWriterTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("", "blocked", "")]
+    [InlineData("10", "", "10")]
+    [InlineData("10", "20", "30")]
+    public async Task Write_ThatTimesOutAndIsCommittedAfterANewerOne_IsCorrected(string first, string late, string last)
+    {
+        await using var state = await TestState.StartAsync();
+        var store = DispatchProxy.Create<IKeyValueStore, SlowStore>();
+        var slow = (SlowStore)(object)store;
+        slow.Store = state.Store;
+        var attributes = new AttributeWriter(
+            state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
+            new StateWriter(store, state.Tracker), state.Self, NullLogger<AttributeWriter>.Instance);
+        await ReportAsync(first);
+        slow.TimesOut = true;
+        await Assert.ThrowsAsync<TimeoutException>(() => ReportAsync(late));
+        slow.TimesOut = false;
+        await ReportAsync(last);
+        state.Run(attributes);
+
+        var commit = await state.Store.TxnAsync(slow.Held!, Cancellation);
+
+        await state.Tracker.WaitForAsync(commit.Header.Revision, Cancellation);
+        await Eventually.TrueAsync(
+            () => (state.Tracker.Current.Attributes.GetValueOrDefault(new("a", "score"))?.Value ?? "") == last,
+            "the last report counts");
+
+        Task ReportAsync(string value)
+        {
+            attributes.Take("ocf", [new() { Name = "score", Value = value }]);
+            return attributes.FlushAsync(Cancellation);
+        }
+    }
+
+    public class SlowStore : DispatchProxy
+    {
+        public IKeyValueStore? Store { get; set; }
+
+        public bool TimesOut { get; set; }
+
+        public TxnRequest? Held { get; private set; }
+
+        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args)
+        {
+            if (TimesOut && args is [TxnRequest request, _])
+            {
+                Held = request;
+                throw new TimeoutException();
+            }
+
+            return targetMethod!.Invoke(Store, args);
+        }
+    }
+}
