@@ -265,7 +265,8 @@ public sealed class ManualTests : LabTest, IAsyncLifetime
 
         await page.RunAsync(First, "mkctl get all");
         await GuidePage.TypeAsync(First, "mkctl disable site --wait");
-        await GuidePage.TypeAsync(First, "mkctl apply -f /root/declared.yaml --wait");
+        var refusal = await GuidePage.TypeAsync(First, "! mkctl apply -f /root/declared.yaml --wait");
+        Assert.Contains("mkctl enable site", refusal, StringComparison.Ordinal);
         await OnBothAsync("! pidof apache2");
         await GuidePage.TypeAsync(First, "mkctl enable site --wait");
         await _site.AssertServesAsync(First);
