@@ -41,6 +41,7 @@ public sealed class RenameTests : ClusterTest
         Assert.All(client.Seen(), answer => Assert.True(answer.IsGood, answer.ToLine()));
         Assert.DoesNotContain(await running.EventsAsync(), e => e.Code is "FencingStarted");
         await MoveServiceAsync(running);
+        (await observer.MkctlAsync("unstandby", running.Active, "--wait")).EnsureSuccess();
         (await observer.MkctlAsync("fence", "east", "--yes")).EnsureSuccess();
         Assert.False(await running.Lab[host.Name].IsOnAsync(Cancellation));
     }

@@ -51,12 +51,22 @@ internal sealed class NodeSurvey(
     {
         try
         {
-            return await nodes.For(node)
-                .CheckAsync(request, deadline: time.DeadlineAfter(Timeout), cancellationToken: ct);
+            try
+            {
+                return await CheckAsync();
+            }
+            catch (RpcException e) when (e.StatusCode == StatusCode.Unavailable)
+            {
+                // An idle connection shows only now that its network is gone. The next one tries the other addresses.
+                return await CheckAsync();
+            }
         }
         catch (Exception e) when (e is RpcException or KeyNotFoundException)
         {
             return e is RpcException { StatusCode: StatusCode.Unimplemented } ? new CheckResponse() : null;
         }
+
+        async Task<CheckResponse> CheckAsync() =>
+            await nodes.For(node).CheckAsync(request, deadline: time.DeadlineAfter(Timeout), cancellationToken: ct);
     }
 }
