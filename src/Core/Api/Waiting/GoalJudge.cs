@@ -103,8 +103,16 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
         };
 
     private bool StaysDown(ResourceStatus resource) => now.Outlook.KnowsWhereToRun
-        || (now.Outlook.KnowsWhatRuns && resource.Failures.Any(last => last.Operation is "start" or "promote"))
+        || (now.Outlook.KnowsWhatRuns && resource.Failures.Any(last => EndsTheWait(last, resource)))
         || now.IdleFor.GetValueOrDefault(resource.Name) > ScoreTimeout;
+
+    /// <summary>After a failed start, a copy that runs on another node may still get a score and be promoted.</summary>
+    private static bool EndsTheWait(ResourceFailure failure, ResourceStatus resource) => failure.Operation switch
+    {
+        "start" => !resource.Instances.Any(copy => copy.State == RunState.Started && copy.Node != failure.Node),
+        "promote" => true,
+        _ => false,
+    };
 
     private string Describe(ResourceStatus resource) =>
         resource.Failures.FirstOrDefault(last => last.Operation == "start") is { } failure
