@@ -14,6 +14,9 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
     /// <summary>A line that is longer is shown in pieces.</summary>
     private const int LineBytesMax = 4096;
 
+    /// <summary>Only its text tells this refusal from those that last.</summary>
+    private const string StillRuns = "still runs, under process";
+
     private readonly List<byte> _line = [];
     private long _offset;
     private string _bootId = string.Empty;
@@ -27,9 +30,9 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
     /// <summary>Gets whether the host has booted since it began.</summary>
     public bool HasBooted { get; private set; }
 
-    /// <summary>Starts it.</summary>
+    /// <summary>Starts it and returns null, or says that the host is still busy with an earlier command.</summary>
     /// <exception cref="CommandFailure">The host does not take it.</exception>
-    public async Task StartAsync(IReadOnlyList<string> command, CancellationToken cancellation)
+    public async Task<string?> TryStartAsync(IReadOnlyList<string> command, CancellationToken cancellation)
     {
         _bootId = (await ReadAsync(cancellation)).BootId;
         var request = new StartHostCommandRequest { Node = node, Id = Id, Command = { command } };
@@ -44,6 +47,13 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
         {
             // A reboot may be quicker than the answer. The next look shows whether it began.
         }
+        catch (CommandFailure e)
+            when (e.ExitCode == ExitCodes.Refused && e.Message.Contains(StillRuns, StringComparison.Ordinal))
+        {
+            return $"{node} is busy: {e.Message}";
+        }
+
+        return null;
     }
 
     /// <summary>

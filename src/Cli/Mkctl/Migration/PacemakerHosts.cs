@@ -133,7 +133,11 @@ internal sealed class PacemakerHosts(CommandSession session, IReadOnlyList<strin
         {
             List<byte> output = [];
             running.Add((node, new RemoteCommand(session, node, output), output));
-            await running[^1].Command.StartAsync(["sh", "-c", Script, "mkctl-migrate", turn, .. words], cancellation);
+            await Polling.UntilAsync(
+                session, doing, LookInterval,
+                () => running[^1].Command.TryStartAsync(
+                    ["sh", "-c", Script, "mkctl-migrate", turn, .. words], cancellation),
+                cancellation);
         }
 
         await Polling.UntilAsync(session, doing, LookInterval, async () =>

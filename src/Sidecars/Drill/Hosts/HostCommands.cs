@@ -102,7 +102,8 @@ internal sealed class HostCommands(string folder)
         if (running.FirstOrDefault() is { } id)
         {
             throw new RpcException(new Status(
-                StatusCode.FailedPrecondition, $"the command of an earlier patch still runs, under process {id}"));
+                StatusCode.FailedPrecondition,
+                $"the command of an earlier patch or migration still runs, under process {id}"));
         }
     }
 
