@@ -17,7 +17,8 @@ public sealed class SecondCopyTests : LabTest
         await lab["vapp2"].RunAsync("ip address add 10.1.4.150/24 dev service");
 
         await Eventually.TrueAsync(() => Task.FromResult((found = TestLab.TakeHarms()).Count > 0), "a harm");
-        Assert.Equal([(Harm.SecondCopy, "10.1.4.150 was active on vapp1 (address) and vapp2 (address) at once")], found);
+        Assert.Equal(
+            [(Harm.SecondCopy, "10.1.4.150 was active on vapp1 (address) and vapp2 (address) at once")], found);
     }
 
     [Theory]

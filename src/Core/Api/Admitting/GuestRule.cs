@@ -43,7 +43,9 @@ internal static class GuestRule
     }
 
     /// <summary>A volume without an order could be stopped beneath its guest. Pure.</summary>
-    /// <remarks>A guest that has always been ordered in another way, as through a group, is left to its author.</remarks>
+    /// <remarks>
+    /// A guest that has always been ordered in another way, as through a group, is left to its author.
+    /// </remarks>
     public static Objection? Untied(Object old, Object next, ClusterSnapshot before, ClusterSnapshot after)
     {
         return !UntiedOf(old, before).Any() && UntiedOf(next, after).FirstOrDefault() is { } volume
