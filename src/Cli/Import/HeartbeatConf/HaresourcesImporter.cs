@@ -56,8 +56,10 @@ internal static class HaresourcesImporter
     {
         var parts = word.Split("::");
         var (agent, parameters) = char.IsAsciiDigit(word[0]) ? ("IPaddr", new[] { word }) : (parts[0], parts[1..]);
-        var label = parameters.Length == 0 ? agent
-            : $"{agent}-{parameters[agent == "Filesystem" && parameters.Length > 1 ? 1 : 0].Split('/').First(p => p.Length > 0)}";
+        var telling = parameters.ElementAtOrDefault(agent == "Filesystem" && parameters.Length > 1 ? 1 : 0) ?? "";
+        var label = telling.Split('/', StringSplitOptions.RemoveEmptyEntries) is [var first, ..]
+            ? $"{agent}-{first}"
+            : agent;
         var primitive = New("primitive", line, ("id", Free(ObjectNamer.Valid(label), names)));
         primitive.Shown = word;
         var pairs = New("instance_attributes", line);
@@ -69,7 +71,7 @@ internal static class HaresourcesImporter
             Pair("cidr_netmask", address.ElementAtOrDefault(1));
 
             // The interface and the broadcast address may come in either order.
-            foreach (var more in address.Skip(2))
+            foreach (var more in address.Skip(2).Where(part => part.Length > 0))
             {
                 Pair(char.IsAsciiDigit(more[0]) ? "broadcast" : "nic", more.Split(':')[0]);
             }
