@@ -8,8 +8,6 @@ namespace Microkernel.Api.Admitting;
 /// <summary>An edit of a guest gets the checks of a creation: of its volumes, and by its hosts.</summary>
 internal static class GuestRule
 {
-    private static readonly string[] VolumeParameters = ["volumes", "state-volume"];
-
     /// <summary>What a host has against a guest, before and after an edit; empty for nothing.</summary>
     internal sealed record Answer(string Node, string Before, string After);
 
@@ -53,20 +51,14 @@ internal static class GuestRule
                 + " with this edit, or use 'mkctl set', which adds them", IsRisk: false)
             : null;
 
-        static IEnumerable<string> UntiedOf(Object guest, ClusterSnapshot snapshot) => VolumesOf(guest).Except(
+        static IEnumerable<string> UntiedOf(Object guest, ClusterSnapshot snapshot) => GuestVolumes.Of(guest).Except(
             snapshot.OfKind(Object.SpecOneofCase.Order).Where(one => one.Order.Then == guest.Name())
                 .Select(one => one.Order.First));
     }
 
-    private static IEnumerable<string> VolumesOf(Object guest) =>
-        from parameter in VolumeParameters
-        from volume in guest.Resource.Parameters.GetValueOrDefault(parameter, "")
-            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-        select volume;
-
     private static IEnumerable<string> HostsOf(Object guest, ClusterSnapshot snapshot)
     {
-        var volume = VolumesOf(guest).FirstOrDefault();
+        var volume = GuestVolumes.Of(guest).FirstOrDefault();
         return ActiveState.Anywhere(snapshot).Where(copy => InstanceNames.ResourceOf(copy.Key.Resource) == volume)
             .Select(copy => copy.Key.Node).Distinct().Order(StringComparer.Ordinal);
     }

@@ -12,7 +12,7 @@ internal sealed class RevertGuestSteps(Job job, JobCalls calls) : JobSteps
 
     private IReadOnlyList<string> Old => job.Checkpoint.Resources;
 
-    private string[] New => GuestObjects.VolumesOf(job.Checkpoint.Parameters);
+    private string[] New => GuestVolumes.Of(job.Checkpoint.Parameters);
 
     protected override async Task<JobStep> TakeAsync()
     {
@@ -25,7 +25,7 @@ internal sealed class RevertGuestSteps(Job job, JobCalls calls) : JobSteps
             JobPhase.Declaring => await DeclareAsync(storage),
             JobPhase.Writing => await AwaitVolumesAsync() ?? new JobStep.Enter(JobPhase.Moving),
             JobPhase.Moving => await SwitchAsync(guest, storage),
-            _ when !GuestObjects.VolumesOf(guest).SequenceEqual(New) => Changed(Guest),
+            _ when !GuestVolumes.Of(guest).SequenceEqual(New) => Changed(Guest),
             JobPhase.Settling => await AwaitGuestAsync(storage) ?? new JobStep.Enter(JobPhase.Cleaning),
             JobPhase.Cleaning => await DetachAsync(storage),
             _ => Unknown,
@@ -50,7 +50,7 @@ internal sealed class RevertGuestSteps(Job job, JobCalls calls) : JobSteps
         job.Checkpoint = new JobCheckpoint
         {
             Created = guest.Metadata.Created,
-            Resources = { GuestObjects.VolumesOf(guest) },
+            Resources = { GuestVolumes.Of(guest) },
             Objects = { plan.Volumes },
             Parameters = { plan.Parameters },
         };
@@ -88,7 +88,7 @@ internal sealed class RevertGuestSteps(Job job, JobCalls calls) : JobSteps
 
     private async Task<JobStep> SwitchAsync(V1.Object guest, Storage storage)
     {
-        if (GuestObjects.VolumesOf(guest).SequenceEqual(Old))
+        if (GuestVolumes.Of(guest).SequenceEqual(Old))
         {
             foreach (var (name, value) in job.Checkpoint.Parameters)
             {
@@ -108,7 +108,7 @@ internal sealed class RevertGuestSteps(Job job, JobCalls calls) : JobSteps
                 Force = true,
             });
         }
-        else if (!GuestObjects.VolumesOf(guest).SequenceEqual(New))
+        else if (!GuestVolumes.Of(guest).SequenceEqual(New))
         {
             return Changed(Guest);
         }

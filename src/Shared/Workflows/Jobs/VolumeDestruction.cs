@@ -22,7 +22,7 @@ public sealed record VolumeDestruction(Pool Pool, IReadOnlyList<V1.Object> Objec
         var pool = storage.PoolNamed(Storage.PoolOf(storage.Find("volume", StorageObjects.VolumeAgent, name)));
         string[] own = [name, .. new VolumeUsers(storage.All, name).Names];
         var objects = StorageObjects.WithConstraints(storage.All, own);
-        var guests = storage.OfAgent(GuestObjects.Agent).ToLookup(one => GuestObjects.VolumesOf(one).Contains(name));
+        var guests = storage.OfAgent(GuestObjects.Agent).ToLookup(one => GuestVolumes.Of(one).Contains(name));
         if (Storage.CopiesOf(storage.Status, name) is [_, ..] copies && !copies.Exists(copy => copy.IsInUse))
         {
             // A guest that was given other disks keeps its ties to this one until now.

@@ -24,7 +24,7 @@ internal static class RestoredGuest
         var name = Storage.CheckName(recipe.Name.Length > 0 ? recipe.Name : backup.Guest);
         var parameters = ParametersOf(recipe, backup, name);
         GuestBackups.BeginSeries(parameters, storage.Status);
-        var volumes = GuestObjects.VolumesOf(parameters);
+        var volumes = GuestVolumes.Of(parameters);
         if (storage.All.Any(one => one.Resource is not null && one.Name() == name)
             || storage.Pools.Any(one => one.Stored.Intersect(volumes).Any()))
         {
@@ -36,7 +36,7 @@ internal static class RestoredGuest
         await GuestHardware.FixAsync(name, parameters, pool.Running, cluster, cancellation, backup.Parameters);
         var objects = GuestObjects.Guest(name, parameters).Concat(GuestObjects.Hosts(storage.All, pool.Nodes)).ToList();
         var images = new HostImages(cluster, pool);
-        foreach (var (volume, saved) in volumes.Zip(GuestObjects.VolumesOf(backup.Parameters)))
+        foreach (var (volume, saved) in volumes.Zip(GuestVolumes.Of(backup.Parameters)))
         {
             var image = $"{backup.Path}/{Path.GetFileName(saved)}.qcow2";
             objects.AddRange(await images.VolumeFromAsync(volume, "backup", node, image, cancellation));

@@ -36,7 +36,7 @@ internal static class StorageChanges
             throw Mistakes.Refused("guest", $"{name} is running", $"Stop it first: mkctl disable {name} --wait");
         }
 
-        var volumes = GuestObjects.VolumesOf(guest);
+        var volumes = GuestVolumes.Of(guest);
         var first = storage.Find("volume", StorageObjects.VolumeAgent, volumes[0]);
         GuestObjects.NodesOf(storage, [Storage.PoolOf(first), recipe.Pool], "pool");
         // After a revert, its disks have a letter after their number.
@@ -53,7 +53,7 @@ internal static class StorageChanges
     public static IEnumerable<ObjectReference> DeleteGuest(string name, Storage storage)
     {
         var guest = storage.Find("guest", GuestObjects.Agent, name);
-        var objects = StorageObjects.WithConstraints(storage.All, [name, .. GuestObjects.VolumesOf(guest)]);
+        var objects = StorageObjects.WithConstraints(storage.All, [name, .. GuestVolumes.Of(guest)]);
         var secret = GuestObjects.SecretOf(name);
         if (guest.Resource.SecretParameters.GetValueOrDefault("user-data")?.Secret == secret)
         {

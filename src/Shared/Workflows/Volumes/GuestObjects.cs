@@ -13,13 +13,6 @@ public static class GuestObjects
 
     public static string SecretOf(string guest) => $"{guest}-cloud-init";
 
-    /// <summary>Returns its disks, and then the volume for UEFI's variables and the TPM if it has one.</summary>
-    public static string[] VolumesOf(V1.Object guest) => VolumesOf(guest.Resource.Parameters);
-
-    public static string[] VolumesOf(IReadOnlyDictionary<string, string> parameters) =>
-        $"{parameters.GetValueOrDefault("volumes")},{parameters.GetValueOrDefault("state-volume")}"
-            .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-
     /// <summary>Returns the parameters for cloud-init's network; those that are not given are empty.</summary>
     public static Dictionary<string, string> Network(GuestNetwork? network) => new()
     {
@@ -38,7 +31,8 @@ public static class GuestObjects
     {
         var guest = StorageObjects.Resource(name, Agent, parameters);
         guest.Resource.AllowMigrate = true;
-        return [guest, .. StorageObjects.Needs(name, Host), .. VolumesOf(guest).SelectMany(one => Uses(name, one))];
+        var uses = GuestVolumes.Of(guest).SelectMany(one => Uses(name, one));
+        return [guest, .. StorageObjects.Needs(name, Host), .. uses];
     }
 
     /// <summary>Returns what is missing for the nodes to be hosts of guests.</summary>

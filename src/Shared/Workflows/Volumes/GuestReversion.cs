@@ -16,7 +16,7 @@ internal sealed record GuestReversion(string Backup, List<V1.Object> Volumes, Di
     public static async Task<GuestReversion> PlanAsync(
         V1.Object guest, string path, Storage storage, IClusterReader cluster)
     {
-        var pools = GuestObjects.VolumesOf(guest)
+        var pools = GuestVolumes.Of(guest)
             .Select(name => storage.PoolNamed(Storage.PoolOf(storage.Find("volume", StorageObjects.VolumeAgent, name))))
             .Select(pool => pool.RequireServing()).ToList();
         var (node, backup) = await GuestBackups.FindAsync(path, pools[0], cluster, CancellationToken.None);
@@ -27,7 +27,7 @@ internal sealed record GuestReversion(string Backup, List<V1.Object> Volumes, Di
                 "To make another guest from it, use 'mkctl vm restore --name'.");
         }
 
-        var saved = GuestObjects.VolumesOf(backup.Parameters);
+        var saved = GuestVolumes.Of(backup.Parameters);
         var hasState = backup.Parameters.ContainsKey("state-volume");
         var names = FreeNames(guest.InstanceName(), hasState ? saved.Length - 1 : saved.Length, hasState, storage);
         var volumes = new List<V1.Object>();

@@ -77,5 +77,5 @@ internal sealed class SetCommand : ChangeCommand
     }
 
     private static string[] VolumesOf(V1.Object item) =>
-        item.Resource?.Agent == Defaults.GuestAgent ? GuestObjects.VolumesOf(item) : [];
+        item.Resource?.Agent == Defaults.GuestAgent ? GuestVolumes.Of(item) : [];
 }

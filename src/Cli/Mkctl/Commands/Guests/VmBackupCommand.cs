@@ -78,7 +78,7 @@ internal sealed class VmBackupCommand : ClusterCommand
 
         var host = guest.Resource.Parameters.GetValueOrDefault("host", "libvirt");
         var node = storage.Status.Nodes.IntersectBy(storage.Status.Of([host]).SelectMany(one => one.Nodes), n => n.Name)
-            .Where(one => GuestObjects.VolumesOf(guest).All(name => one.Attributes.ContainsKey($"promotion:{name}")))
+            .Where(one => GuestVolumes.Of(guest).All(name => one.Attributes.ContainsKey($"promotion:{name}")))
             .Select(one => one.Name).Order(StringComparer.Ordinal).FirstOrDefault()
             ?? throw new CommandFailure(
                 ExitCodes.Refused, $"No host has current copies of the volumes of {guest.Name()}.",
