@@ -1,3 +1,4 @@
+using Microkernel.Clients.Tests;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Hosts;
@@ -13,6 +14,8 @@ namespace Microkernel.EndToEnd.Tests.Documents;
 [Expects(Harm.Fencing)]
 public sealed class DocumentedCommandsTests : ClusterTest
 {
+    private const string LastRelease = "2562fa80";
+
     // Programs that are there on a real node; files that a reader would have; folders of the machine that stay as they
     // are.
     private const string Preparation =
@@ -51,18 +54,35 @@ public sealed class DocumentedCommandsTests : ClusterTest
     private static readonly TimeSpan BlockTimeout = TimeSpan.FromMinutes(2);
 
     [Fact]
-    public async Task Commands_OfEachDocument_DoWhatTheyShould()
+    public Task Commands_OfEachDocument_DoWhatTheyShould() =>
+        TypeAsync(LabPaths.Repository, ClusterPrograms.OnHost(ClusterPrograms.Client));
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Scripts_OfTheLastReleasesManual_WorkWithTodaysCores(bool withItsOwnClient)
+    {
+        var own = Path.Combine(LabPaths.Repository, "artifacts", "released", LastRelease, ClusterPrograms.Client);
+        Assert.SkipUnless(File.Exists(own), $"Version {LastRelease} is not built: run 'make released'.");
+        using var checkout = new TestFolder();
+        await Shell.RunAsync(
+            LabPaths.Repository, $"git archive {LastRelease} README.md docs | tar -x -C {checkout.Path}");
+
+        await TypeAsync(
+            checkout.Path, withItsOwnClient ? LabPaths.OnHost(own) : ClusterPrograms.OnHost(ClusterPrograms.Client));
+    }
+
+    private static async Task TypeAsync(string checkout, string client)
     {
         await using var running = await StartClusterAsync();
         var host = running.Lab["vapp1"];
-        await RunAsync(
-            host, Preparation, ClusterPrograms.OnHost(ClusterPrograms.Client),
-            Scenario.Sample("clusters/web-service/cluster.conf"));
+        await RunAsync(host, Preparation, client, Scenario.Sample("clusters/web-service/cluster.conf"));
         await running.WaitForAsync(
             s => s.Resources.Any(r => r is { Name: "web", State: RunState.Started }), "the documents' own resource");
 
         var failures = new List<string>();
-        var blocks = Documents().SelectMany(file => CommandBlock.Read(LabPaths.Repository, file));
+        var blocks = Documents(checkout).SelectMany(file => CommandBlock.Read(checkout, file)).ToList();
+        Assert.NotEmpty(blocks);
         foreach (var block in blocks.Where(block => block.RunBy is null))
         {
             var judged = block.Commands.Select(command => $"{command}\njudge $? {Quote(command)}");
@@ -82,9 +102,9 @@ public sealed class DocumentedCommandsTests : ClusterTest
         Assert.True(failures.Count == 0, string.Join('\n', failures));
     }
 
-    private static IEnumerable<string> Documents() =>
-        Directory.EnumerateFiles(Path.Combine(LabPaths.Repository, "docs"), "*.md", SearchOption.AllDirectories)
-            .Select(file => Path.GetRelativePath(LabPaths.Repository, file)).Order(StringComparer.Ordinal)
+    private static IEnumerable<string> Documents(string checkout) =>
+        Directory.EnumerateFiles(Path.Combine(checkout, "docs"), "*.md", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(checkout, file)).Order(StringComparer.Ordinal)
             .Prepend("README.md");
 
     private static string Quote(string text) => $"'{text.Replace("'", @"'\''", StringComparison.Ordinal)}'";

@@ -134,8 +134,9 @@ public sealed class ReleasedDataTests : ClusterTest
         if (File.Exists(release.PathOf("events.json")))
         {
             var events = EventsJson.Parse(await File.ReadAllTextAsync(release.PathOf("events.json"), Cancellation));
-            Assert.NotEmpty(events);
-            Assert.Empty(events.Except(await cluster.EventsAsync(Scenario.Observer)));
+            var cursor = events[events.Count / 2].Sequence;
+            await AssertListedAsync(events, after: 0);
+            await AssertListedAsync([.. events.Where(one => one.Sequence > cursor)], after: cursor);
             return;
         }
 
@@ -143,6 +144,15 @@ public sealed class ReleasedDataTests : ClusterTest
         var since = $"{stored[0].Time.ToDateTime():yyyy-MM-dd}";
         var history = await cluster[Scenario.Observer].MkctlAsync("history", "--since", since, "-o", "json");
         Assert.Empty(stored.Except(Parse(history.EnsureSuccess().Output)));
+
+        async Task AssertListedAsync(IReadOnlyList<Event> expected, long after)
+        {
+            var listed = await ReleasedStack.EventsAfterAsync(cluster, after);
+            Assert.NotEmpty(expected);
+            Assert.Equal(expected.Select(Unnumbered), listed.Take(expected.Count).Select(Unnumbered));
+        }
+
+        static Event Unnumbered(Event happened) => new(happened) { Sequence = 0 };
 
         static HistoryRecord[] Parse(string lines) =>
             [.. lines.Trim().Split('\n').Select(HistoryRecord.Parser.ParseJson)];

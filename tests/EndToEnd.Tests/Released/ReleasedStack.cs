@@ -27,6 +27,10 @@ internal sealed class ReleasedStack(string version, bool ownPrograms) : WebStack
     public static void InstallCurrentPrograms(ClusterNode node) =>
         File.WriteAllText(Path.Combine(node.Host.Home, Upgraded), "");
 
+    /// <summary>Resumes as a reader does. Today's cores number the same events differently.</summary>
+    public static async Task<IReadOnlyList<V1.Event>> EventsAfterAsync(Cluster cluster, long sequence) =>
+        EventsJson.Parse(await cluster[Scenario.Observer].DoAsync("events", "--after", $"{sequence}", "-o", "json"));
+
     public override ClusterOptions Options => new() { Launcher = ownPrograms ? ["/run/lab/released"] : [] };
 
     /// <summary>Returns the path of a file that is kept of the version.</summary>

@@ -42,7 +42,7 @@ public sealed class RollingUpgradeTests : ClusterTest
         await client.WaitForAsync(answer => answer.Sent > last.Ended, Patience);
         Assert.Contains(earlier, happened => IsStartOn(happened, running.Active));
         Assert.DoesNotContain(
-            (await running.EventsAsync()).Except(earlier),
+            await ReleasedStack.EventsAfterAsync(running, earlier[^1].Sequence),
             happened => happened.Code is "OperationStarted" or "FencingStarted" or "NodeLost");
         Assert.Equal(Placement(before), Placement(after));
         Assert.Equal(webServer, await running.WebServerAsync(running.Active));
@@ -67,7 +67,7 @@ public sealed class RollingUpgradeTests : ClusterTest
         await running.WaitForAsync(
             status => IsAtRest(status) && Scenario.ActiveNode(status) == running.Passive,
             $"the service on {running.Passive}, and the fenced host back");
-        var events = (await running.EventsAsync()).Except(earlier).ToList();
+        var events = await ReleasedStack.EventsAfterAsync(running, earlier[^1].Sequence);
         var fencing = Assert.Single(events, happened => happened.Code == "FencingSucceeded");
         var started = TimeOf(events, happened => IsStartOn(happened, running.Passive));
         Assert.Equal((running.Passive, running.Active), (fencing.Node, fencing.About.Name));
@@ -104,7 +104,7 @@ public sealed class RollingUpgradeTests : ClusterTest
 
         await client.WaitForAsync(answer => answer.Sent > moved.Ended && answer.Body == running.Active, Patience);
         await running.WaitForAsync(status => Scenario.ActiveNode(status) == running.Active, "the service recovered");
-        var events = (await running.EventsAsync()).Except(earlier).ToList();
+        var events = await ReleasedStack.EventsAfterAsync(running, earlier[^1].Sequence);
         var fenced = TimeOf(events, happened => happened.Code == "FencingSucceeded");
         var started = TimeOf(events, happened => IsStartOn(happened, running.Active));
         Assert.True(fenced <= started, $"fenced {fenced:O}, started {started:O}");
