@@ -46,7 +46,6 @@ public sealed class VolumeTests : PoolTest
     {
         await AddLargeSectorsAsync();
         await RefusedAsync($"create pool fast n1={Data.Path} n2={LargeSectors}", "has sectors of");
-        await MkctlAsync("pool delete fast");
         await Cluster.RunOnBothAsync("! vgs mk_fast");
     }
 
@@ -57,7 +56,6 @@ public sealed class VolumeTests : PoolTest
         await Cluster.RunAsync(
             "n2", $"e2fsck -fn {Spare.Path}; dd if=/dev/zero of={Spare.Path} bs=1M count=1 conv=fsync");
         await Cluster.RunAsync("n1", "until vgs mk_fast; do sleep 1; done");
-        await MkctlAsync("pool delete fast");
         await MkctlAsync($"create pool fast n1={Spare.Path} n2={Data.Path}");
         await Cluster.WaitForAsync(s => s.Problems.Any(p => p.Code == "MK-POOL-DISK"), "n1 has it on another disk");
         await MkctlAsync($"set fast on.n1.disk={Data.Path}");
