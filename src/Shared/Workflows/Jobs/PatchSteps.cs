@@ -33,6 +33,8 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
     {
         JobPhase.Checking => Check(await calls.StatusAsync()),
         JobPhase.Drilling => await DrillAsync(),
+        JobPhase.Leaving or JobPhase.Migrating when job.Checkpoint.Standby
+            && await TakeBackIfNeededAsync(await calls.StatusAsync()) is { } needed => needed,
         JobPhase.Leaving => await LeaveAsync(),
         JobPhase.Migrating => await MigrateAsync(),
         JobPhase.Draining => await OnHostAsync(DrainAsync),
@@ -249,14 +251,31 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         await EndOwnStandbyAsync();
     }
 
+    /// <summary>Names a lost node if the cluster cannot do without both it and this host.</summary>
     private string? LostPeer(GetStatusResponse status) => job.Checkpoint.KeepsVote
-        ? status.Nodes.FirstOrDefault(other => other.Name != Node && other.State == NodeState.Offline)?.Name
-        : null;
+        || status.Resources.Any(one => one.Verdict is { Availability: Availability.Down, Transient: false })
+            ? status.Nodes.FirstOrDefault(other => other.Name != Node && other.State == NodeState.Offline)?.Name
+            : null;
+
+    /// <summary>Ends the job if this host has to stand in for a lost one. No command may be running on it.</summary>
+    private async Task<JobStep?> TakeBackIfNeededAsync(GetStatusResponse status)
+    {
+        if (LostPeer(status) is not { } lost)
+        {
+            return null;
+        }
+
+        var isPatched = job.Phase == JobPhase.Rebooting;
+        var state = isPatched ? "is patched and back in service, but has not rebooted" : "was taken back into service";
+        await TakeBackAsync();
+        Describe($"{Node} {state}. ", isPatched);
+        return new JobStep.Fail($"{lost} was lost while {Node} was {(isPatched ? "patched" : "emptied")}.");
+    }
 
     /// <summary>A host whose command has failed is left out of service, unless it is the last.</summary>
     private async Task<JobStep> FailCommandAsync(string message)
     {
-        var isLast = LostPeer(await calls.StatusAsync()) is not null;
+        var isLast = job.Checkpoint.KeepsVote && LostPeer(await calls.StatusAsync()) is not null;
         if (KeepsVote && !isLast)
         {
             await calls.SetLeaveAsync(Node, leave: true);
@@ -271,7 +290,12 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
     {
         var unfinished = await WaitForAsync(Emptied);
         var status = await calls.StatusAsync();
-        var failure = NewFailure(job, status.Resources) ?? (LostPeer(status) is { } lost ? $"{lost} was lost" : null);
+        if (await TakeBackIfNeededAsync(status) is { } needed)
+        {
+            return needed;
+        }
+
+        var failure = NewFailure(job, status.Resources);
         if (failure is not null || !await IsOutAsync())
         {
             // Nothing was changed on it, and the service may need it.
@@ -346,11 +370,9 @@ internal sealed class PatchSteps(Job job, JobCalls calls) : JobSteps
         }
 
         var status = await calls.StatusAsync();
-        if (job.Phase == JobPhase.Rebooting && LostPeer(status) is { } lost)
+        if (await TakeBackIfNeededAsync(status) is { } needed)
         {
-            await TakeBackAsync();
-            Describe($"{Node} is patched and back in service, but has not rebooted. ", isPatched: true);
-            return new JobStep.Fail($"{lost} was lost while {Node} was patched.");
+            return needed;
         }
 
         if (status.Maintenance || status.Nodes.Any(node => node.Name == Node && node.Maintenance))

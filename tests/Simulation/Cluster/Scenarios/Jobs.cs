@@ -39,6 +39,12 @@ internal static class Jobs
             },
             job =>
             {
+                if (StoodInForTheRunner(script, site))
+                {
+                    Expect(site.Drills[host].Started is [] or ["upgrade"]);
+                    return;
+                }
+
                 ExpectSuccess(job);
                 Expect(site.Drills[host].Started is ["upgrade", "reboot"]);
             });
@@ -70,6 +76,24 @@ internal static class Jobs
         script.Within(90, () => RunsAll(patched));
         Expect(site.Drills[patched].Started is ["upgrade"]);
         script.Repair(script.World.Hosts[0]);
+    }
+
+    [Scenario(2, Hazards.SlowAgents)]
+    public static void Patch_OfAPairWhoseOtherHostIsLostDuringTheDrain_EndsItsStandby(Script script)
+    {
+        var site = new JobSite(script);
+        var patched = script.PlaceOf("disk");
+        var other = script.World.Hosts.Single(host => host != patched);
+        script.World.Moods.Set(patched, "disk", ResourceAction.Stop, AgentMood.Long);
+        site.Start(Patch("upgrade", patched.Name));
+        script.Within(90, () => !patched.Active.Contains("web"));
+
+        Break(other);
+
+        Expect(site.AwaitEnd().Failure?.Message == $"{other.Name} was lost while {patched.Name} was emptied.");
+        script.Within(90, () => RunsAll(patched));
+        Expect(site.Drills[patched].Started is []);
+        script.Repair(other);
     }
 
     [Scenario(2)]
@@ -106,6 +130,7 @@ internal static class Jobs
         site.Start(Patch("false", "n1"));
 
         Expect(site.AwaitEnd().Failure.Message == "The command exited with 1 on n1.");
+        script.Within(30, () => script.World.Hosts[1].Core!.Raft.Status.IsQuorateLeader);
         Expect(script.Leader.Core!.Snapshot.Find(Kind.Node, "n1")!.Node is { Leave: true, Standby: false });
         script.SetLeave(script.World.Hosts[0], leave: false);
     }
@@ -182,6 +207,19 @@ internal static class Jobs
     }
 
     [Scenario(3)]
+    public static void Patch_AnotherHostIsLostForGood_TakesThePatchedOneBackIfNoOtherCanServe(Script script)
+    {
+        var site = BeginPatchOfTheFirstHost(script);
+        var patched = script.World.Hosts[0];
+
+        Break(script.World.Hosts[1]);
+
+        script.Within(90, () => RunsAll(HasWitness(script) ? patched : script.World.Hosts[2]));
+        Expect(!HasWitness(script) || site.Drills[patched].Started is ["upgrade"]);
+        script.Repair(script.World.Hosts[1]);
+    }
+
+    [Scenario(4)]
     public static void Patch_AnotherHostFailsMeanwhile_SaysSo(Script script)
     {
         var site = BeginPatchOfTheFirstHost(script);
@@ -226,7 +264,8 @@ internal static class Jobs
             job =>
             {
                 // The lost runner may have been the destination.
-                Expect(job.Failure?.Message.Contains("migrate_", StringComparison.Ordinal) != false, $"{job}");
+                var mayHaveFailedToMigrate = job.Failure?.Message.Contains("migrate_", StringComparison.Ordinal);
+                Expect(mayHaveFailedToMigrate != false || StoodInForTheRunner(script, site), $"{job}");
                 Expect(!Status(script.Leader).Nodes.Any(node => node.Standby));
             });
     }
@@ -484,6 +523,14 @@ internal static class Jobs
         script.Within(120, () => site.Drills[script.World.Hosts[0]].Started.Count == 1);
         return site;
     }
+
+    private static bool HasWitness(Script script) => script.World.Hosts.Any(host => host.IsWitness);
+
+    /// <summary>Beside a witness, only the patched host is left when the runner's is lost.</summary>
+    private static bool StoodInForTheRunner(Script script, JobSite site) =>
+        HasWitness(script) && site.Lost is { IsWitness: false } lost
+        && site.Last.Failure?.Message.StartsWith($"{lost.Name} was lost", StringComparison.Ordinal) == true
+        && Status(script.Leader).Nodes.All(node => node is { State: NodeState.Online, Standby: false });
 
     private static JobSpec Patch(string argument, params string[] nodes) =>
         new() { Patch = new() { Command = { "run", argument }, Nodes = { nodes }, RebootCommand = "reboot" } };
