@@ -136,6 +136,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("Controllers")]
     [InlineData("IdleDrivers")]
     [InlineData("Jobs")]
+    [InlineData("Patches")]
     [InlineData("BareCalls")]
     [InlineData("Mistakes")]
     public async Task Scenarios_UnderSeveralSeeds_EndAsTheyShould(string names) =>

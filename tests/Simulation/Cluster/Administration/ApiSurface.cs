@@ -30,7 +30,7 @@ internal static class ApiSurface
         ["NodeDriverService.SwapDriver"] = Programs,
         ["NodeDriverService.UpgradeCore"] = Programs,
         ["DrillService.StartHostCommand"] = Programs,
-        ["JobService.StartJob"] = "a job only makes other calls; the scenarios of Jobs play each kind",
+        ["JobService.StartJob"] = "a job only makes other calls; Jobs and Patches play each kind",
         ["JobService.CancelJob"] = "it changes only a job; a scenario plays it",
         ["NodeDriverService.InstructResource"] = "it is work by hand, which is drawn on the hosts",
         ["GuestService.OpenScreen"] = "it reaches only the inside of a guest",

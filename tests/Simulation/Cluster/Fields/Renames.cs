@@ -112,17 +112,4 @@ internal static class Renames
     private static void Rename(Stage stage, string from, string to) => stage.Script.Ask(
         stage["n2"], core => core.Get<ResourceRenamer>()
             .RenameAsync(new() { Name = from, NewName = to }, audit: null, core.Process.Ended), $"renames {from}");
-
-    private static bool IsRefused(Action ask)
-    {
-        try
-        {
-            ask();
-            return false;
-        }
-        catch (RpcException e)
-        {
-            return e.StatusCode is StatusCode.InvalidArgument or StatusCode.FailedPrecondition;
-        }
-    }
 }

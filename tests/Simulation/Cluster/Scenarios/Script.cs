@@ -50,6 +50,19 @@ internal sealed class Script(ClusterWorld world)
     public static void Expect(bool holds, [CallerArgumentExpression(nameof(holds))] string what = "") =>
         SafetyOracle.Check(holds, "the scenario", $"not so: {what}");
 
+    public static bool IsRefused(Action call)
+    {
+        try
+        {
+            call();
+            return false;
+        }
+        catch (RpcException e) when (e.StatusCode is StatusCode.InvalidArgument or StatusCode.FailedPrecondition)
+        {
+            return true;
+        }
+    }
+
     /// <summary>Takes a host's power, and it stays off until it is repaired.</summary>
     public static void Break(SimulatedHost host)
     {

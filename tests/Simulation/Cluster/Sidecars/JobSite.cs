@@ -56,6 +56,11 @@ internal sealed class JobSite
     public Job Last => _script.World.Hosts.Select(host => host.Core?.Snapshot).MaxBy(now => now?.Revision) is { } latest
         && StoredJobs.Of(latest) is [.., var job] ? job : new Job { State = JobState.Running };
 
+    /// <summary>Whether the leader's status shows a job.</summary>
+    public bool IsListed => Status(_script.Leader).Pending.Any(pending => pending.Kind == PendingKind.Job);
+
+    public static void ExpectSuccess(Job job) => Expect(job.State == JobState.Succeeded, $"this job succeeds: {job}");
+
     public void Start(JobSpec spec) =>
         _script.Ask(_script.Leader, core => core.Create<JobServiceImpl>().StartJob(new() { Spec = spec }, Call));
 
