@@ -3,6 +3,7 @@ using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Hosts;
 using Microkernel.EndToEnd.Tests.Clusters;
+using Microkernel.Released.Tests;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Documents;
@@ -14,8 +15,6 @@ namespace Microkernel.EndToEnd.Tests.Documents;
 [Expects(Harm.Fencing)]
 public sealed class DocumentedCommandsTests : ClusterTest
 {
-    private const string LastRelease = "2562fa80";
-
     // Programs that are there on a real node; files that a reader would have; folders of the machine that stay as they
     // are.
     private const string Preparation =
@@ -62,11 +61,12 @@ public sealed class DocumentedCommandsTests : ClusterTest
     [InlineData(false)]
     public async Task Scripts_OfTheLastReleasesManual_WorkWithTodaysCores(bool withItsOwnClient)
     {
-        var own = Path.Combine(LabPaths.Repository, "artifacts", "released", LastRelease, ClusterPrograms.Client);
-        Assert.SkipUnless(File.Exists(own), $"Version {LastRelease} is not built: run 'make released'.");
+        const string Version = ReleasedVersion.Latest;
+        var own = Path.Combine(LabPaths.Repository, "artifacts", "released", Version, ClusterPrograms.Client);
+        Assert.SkipUnless(File.Exists(own), $"Version {Version} is not built: run 'make released'.");
         using var checkout = new TestFolder();
         await Shell.RunAsync(
-            LabPaths.Repository, $"git archive {LastRelease} README.md docs | tar -x -C {checkout.Path}");
+            LabPaths.Repository, $"git archive {Version} README.md docs | tar -x -C {checkout.Path}");
 
         await TypeAsync(
             checkout.Path, withItsOwnClient ? LabPaths.OnHost(own) : ClusterPrograms.OnHost(ClusterPrograms.Client));

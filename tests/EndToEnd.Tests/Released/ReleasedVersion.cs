@@ -5,6 +5,8 @@ namespace Microkernel.Released.Tests;
 /// </summary>
 internal static class ReleasedVersion
 {
+    public const string Latest = "2562fa80";
+
     /// <summary>Gets the names of all versions.</summary>
     public static IEnumerable<string> All =>
         Directory.EnumerateFiles(Data, "commands.txt", SearchOption.AllDirectories)

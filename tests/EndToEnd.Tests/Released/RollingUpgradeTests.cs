@@ -14,11 +14,10 @@ namespace Microkernel.EndToEnd.Tests.Released;
 /// </summary>
 public sealed class RollingUpgradeTests : ClusterTest
 {
-    private const string Latest = "2562fa80";
-
     private ReleasedStack _release = null!;
 
-    public static TheoryData<string> Versions => ["9a3c6d8", "6694fc33", "ac4a3868", "f2092095", Latest];
+    public static TheoryData<string> Versions =>
+        ["9a3c6d8", "6694fc33", "ac4a3868", "f2092095", ReleasedVersion.Latest];
 
     [Theory]
     [MemberData(nameof(Versions))]
@@ -55,7 +54,7 @@ public sealed class RollingUpgradeTests : ClusterTest
     [InlineData(true)]
     public async Task ActiveHost_LosesItsPowerInAMixedCluster_IsFencedAndReplaced(bool newCoreLeads)
     {
-        await using var running = await StartAsync(Latest);
+        await using var running = await StartAsync(ReleasedVersion.Latest);
         await UpgradeAsync(running, newCoreLeads ? running.Passive : running.Active);
         await MakeLeaderAsync(running, running.Passive);
         await using var client = await StartClientAsync(running.Lab);
