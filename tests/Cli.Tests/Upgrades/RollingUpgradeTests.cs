@@ -64,6 +64,17 @@ public sealed class RollingUpgradeTests
         Assert.Contains("a, b, w", failure.Next, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Node_ThatKeptItsOldPackage_IsNotCalledUpgraded()
+    {
+        (_status.Nodes[0].Version, _status.Nodes[1].Version) = ("0.4.0", "0.3.0");
+
+        var summary = RollingUpgrade.Summary(["b", "a"], _status, "0.4.0");
+
+        Assert.Contains("but b runs 0.3.0, and", summary, StringComparison.Ordinal);
+        Assert.Equal("a upgraded, with everything running.", RollingUpgrade.Summary(["a"], _status, "0.4.0"));
+    }
+
     private Task<IReadOnlyList<string>> RunAsync(params string[] nodes) => new RollingUpgrade(
         _ => Task.FromResult<GetStatusResponse?>(_status.Clone()), Replace, TimeProvider.System,
             TimeSpan.FromSeconds(1), _ => { })

@@ -1,5 +1,6 @@
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Upgrades;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Tests.Upgrades;
@@ -7,6 +8,7 @@ namespace Microkernel.Cli.Tests.Upgrades;
 public sealed class UpgradeNotesTests
 {
     private const string Guest = "'resource': { 'agent': 'libvirt:domain' }";
+    private const string Target = "'resource': { 'agent': 'iscsi:target', 'parameters': ";
     private const string Mount = "'resource': { 'agent': 'ocf:heartbeat:Filesystem', 'clone': {}, 'parameters': ";
 
     [Theory]
@@ -33,12 +35,47 @@ public sealed class UpgradeNotesTests
     [InlineData("'cluster': { 'heartbeatTimeout': '10s' }")]
     public void Object_ThatWorksAsBefore_GetsNone(string spec) => Assert.Empty(NotesFrom("0.2.0", spec));
 
+    [Theory]
+    [InlineData("'node': { 'standby': true }", "no longer ends it")]
+    [InlineData("'resource': { 'agent': 'ocf:heartbeat:IPaddr2' }", "cable")]
+    [InlineData("'resource': { 'agent': 'ocf:heartbeat:apache' }", "systemd:apache2")]
+    [InlineData("'resource': { 'agent': 'lsb:tgt' }", "timer")]
+    [InlineData("'resource': { 'agent': 'libvirt:domain', 'parameters': { 'backup-directory': '/b' } }", "damaged")]
+    [InlineData(Target + "{ 'implementation': 'tgt', 'user.2': 'a' } }", "password")]
+    public void Object_WhoseBehaviourChangesAfter030_GetsANote(string spec, string expected)
+    {
+        Assert.Contains(expected, Assert.Single(NotesFrom("0.3.0", spec)), StringComparison.Ordinal);
+        Assert.Contains(NotesFrom("0.2.0", spec), note => note.Contains(expected, StringComparison.Ordinal));
+        Assert.Empty(NotesFrom("0.4.0", spec));
+    }
+
+    [Theory]
+    [InlineData(Guest)]
+    [InlineData(Target + "{ 'user': 'a' } }")]
+    [InlineData("'cluster': {}")]
+    public void Object_ThatWorksAsIn030_GetsNone(string spec) => Assert.Empty(NotesFrom("0.3.0", spec));
+
+    [Fact]
+    public void Cluster_ThatCanFence_LearnsOfRepeatedStops() => Assert.Contains(
+        "onFail: Fence", Assert.Single(NotesFrom("0.3.0", "'cluster': {}", "'fenceDevice': {}")),
+        StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(Scores.MinusInfinity, 1)]
+    [InlineData(100, 0)]
+    public void LinkCheck_GetsANoteIfItStopsItsAddress(int score, int notes) => Assert.Equal(notes, UpgradeNotes.Of(
+        [
+            new()
+            {
+                Metadata = new() { Name = "front-link-passes" },
+                Location = new() { Resource = "front", Rules = { new LocationRule { Score = score } } },
+            },
+        ],
+        new() { Nodes = { new NodeStatus { Version = "0.3.0" } } }).Count);
+
     [Fact]
     public void Objects_WithTheSameChange_ShareANote() => Assert.StartsWith(
         "Resource/x0, Resource/x1: ", Assert.Single(NotesFrom("0.2.0", Guest, Guest)), StringComparison.Ordinal);
-
-    [Fact]
-    public void Cluster_ThatIsUpgraded_GetsNone() => Assert.Empty(NotesFrom("0.3.0", Guest));
 
     [Fact]
     public void Cluster_ThatSkipsAVersion_IsSentToItsChangelog() =>
@@ -60,5 +97,5 @@ public sealed class UpgradeNotesTests
             .. specs.Select((spec, at) =>
                 V1.Object.Parser.ParseJson($"{{ 'metadata': {{ 'name': 'x{at}' }}, {spec} }}".Replace('\'', '"'))),
         ],
-        new() { Nodes = { new NodeStatus { Version = "0.3.0" }, new NodeStatus { Version = version } } });
+        new() { Nodes = { new NodeStatus { Version = "0.4.0" }, new NodeStatus { Version = version } } });
 }

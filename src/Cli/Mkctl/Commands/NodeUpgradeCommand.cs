@@ -87,7 +87,7 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
         var last = await WaitOption.TryStatusAsync(session, cancellation)
             ?? throw new CommandFailure(ExitCodes.Unreachable, "The status cannot be read.");
         session.Print(last, done.Select(node => $"Node/{node}"), () => session.Out.WriteLine(
-            $"{string.Join(", ", done)} upgraded, with everything running."));
+            RollingUpgrade.Summary(done, last, VersionCommand.Own)));
         return ExitCodes.Ok;
     }
 

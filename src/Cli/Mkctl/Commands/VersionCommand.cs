@@ -16,7 +16,8 @@ internal sealed class VersionCommand(CommandEnvironment environment)
         ("mkctl version", "Also works where no server can be reached."),
     ];
 
-    private static string Own =>
+    /// <summary>Gets the version of this program.</summary>
+    public static string Own =>
         typeof(VersionCommand).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()
             ?.InformationalVersion.Split('+')[0] ?? "unknown";
 

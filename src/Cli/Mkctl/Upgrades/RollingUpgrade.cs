@@ -53,6 +53,17 @@ internal sealed class RollingUpgrade(
         }
     }
 
+    /// <summary>Says how it has ended. A host without the new package has only restarted its old core.</summary>
+    public static string Summary(IReadOnlyList<string> done, GetStatusResponse after, string expectedVersion)
+    {
+        var others = after.Nodes.Where(node => done.Contains(node.Name) && node.Version != expectedVersion)
+            .Select(node => $"{node.Name} runs {node.Version}").ToList();
+        return others.Count == 0
+            ? $"{string.Join(", ", done)} upgraded, with everything running."
+            : $"Everything is running, but {string.Join(", ", others)}, and mkctl is {expectedVersion}. "
+                + "Install the same version on every host, and repeat this command.";
+    }
+
     private async Task UpgradeAsync(string name, CancellationToken cancellation)
     {
         var before = await WaitAsync(

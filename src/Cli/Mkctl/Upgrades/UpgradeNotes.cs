@@ -4,40 +4,29 @@ using Microkernel.V1;
 
 namespace Microkernel.Cli.Upgrades;
 
-/// <summary>Finds the changes since 0.2.0 that concern a cluster. Pure.</summary>
+/// <summary>Finds the changes since a cluster's versions that concern its objects. Pure.</summary>
 internal static class UpgradeNotes
 {
-    private const string GuestEdit = "An edit that restarts a running guest now needs --force, also in your scripts.";
+    /// <summary>The versions whose changes are known, the oldest first. Each release adds its predecessor.</summary>
+    private static readonly (Version Version, Changes Since)[] Earlier =
+        [(new(0, 2, 0), ChangesSince020.On), (new(0, 3, 0), ChangesSince030.On)];
 
-    private const string DifferingCopy =
-        "A copy that a comparison finds to differ no longer takes over, unless you set on-mismatch=take-over.";
-
-    private const string PanicOnErrors = "From its next mount, a host with an I/O error on GFS2 panics and is fenced.";
-
-    private const string TakingTurns = "Two nodes without an arbiter now take turns at fencing, and need no delay. "
-        + "If the host whose turn is first hangs, it is fenced after at least 23 s.";
-
-    private static readonly Version Previous = new(0, 2, 0);
+    private delegate IEnumerable<string> Changes(V1.Object item, IReadOnlyList<V1.Object> all);
 
     /// <summary>Returns a paragraph for each, which names the objects; none once all programs are newer.</summary>
     public static IReadOnlyList<string> Of(IReadOnlyList<V1.Object> objects, GetStatusResponse status)
     {
         var oldest = status.Nodes.Min(node => Version.TryParse(node.Version, out var version) ? version : null);
-        var hasOldDriver = status.Nodes.SelectMany(node => node.Drivers).Any(driver => driver.Version == $"{Previous}");
-        if (oldest > Previous && !hasOldDriver)
-        {
-            return [];
-        }
-
-        var cloned = objects.Where(one => one.Group?.Clone_ is not null).SelectMany(one => one.Group.Members).ToList();
+        var drivers = status.Nodes.SelectMany(node => node.Drivers).Select(driver => driver.Version).ToHashSet();
         var notes =
+            from earlier in Earlier.SkipWhile(one => oldest > one.Version && !drivers.Contains($"{one.Version}"))
             from item in objects
-            from note in NotesOn(item)
-            where note != PanicOnErrors || item.Resource.Clone_ is not null || cloned.Contains(item.Name())
+            from note in earlier.Since(item, objects)
             group item.Title() by note into concerned
             select $"{string.Join(", ", concerned)}: {concerned.Key}";
-        return oldest is not null && oldest < Previous
-            ? [$"A node runs {oldest}, so also read \"Before you upgrade\" of {Previous} in the changelog.", .. notes]
+        var first = Earlier[0].Version;
+        return oldest is not null && oldest < first
+            ? [$"A node runs {oldest}, so also read \"Before you upgrade\" of {first} in the changelog.", .. notes]
             : [.. notes];
     }
 
@@ -52,96 +41,4 @@ internal static class UpgradeNotes
                 $"Run 'mkctl set cluster heartbeatTimeout={longest}' first.");
         }
     }
-
-    private static IEnumerable<string> NotesOn(V1.Object item) => item switch
-    {
-        { Cluster: { } cluster } => OnCluster(cluster),
-        { FenceDevice: { } device } => OnDevice(device),
-        { FencingLevel: { } level } when level.Devices.Any(HasMissingAsOff) =>
-            ["missing_as_off is now ignored here. To keep it, set it on the device, with trustAgent: true."],
-        { Resource: { } resource } => OnAgent(resource).Concat(OnSecrets(resource)),
-        _ => [],
-    };
-
-    private static IEnumerable<string> OnCluster(ClusterSpec cluster)
-    {
-        var grace = EffectiveCluster.Of(cluster).GracePeriod;
-        if (cluster is { HeartbeatTimeout: not null, GracePeriod: null } && grace > TimeSpan.Zero)
-        {
-            yield return $"A silent node that is not known to be off now gets {DurationText.Format(grace)} more before "
-                + "it is fenced. Set gracePeriod=0s to keep the old timing.";
-        }
-
-        if (cluster.PriorityFencingDelay is not null)
-        {
-            yield return TakingTurns;
-        }
-    }
-
-    private static IEnumerable<string> OnDevice(FenceDeviceSpec device)
-    {
-        if (BuiltInDevices.Has(device.Agent) && !device.TrustAgent)
-        {
-            yield return "The watchdog of a virtual machine no longer proves that it is off. If your hosts are virtual "
-                + "and never paused, set trustAgent=true through the first node that you have upgraded.";
-        }
-
-        if (FenceTarget.MissingAsOff.Any(device.Parameters.ContainsKey) && !device.TrustAgent)
-        {
-            yield return "missing_as_off is now ignored unless the device has trustAgent: true.";
-        }
-
-        if (device.Delay is not null)
-        {
-            yield return TakingTurns;
-        }
-
-        var namesSystem = device.Parameters.Keys.Any(key => key is "systems_uri" or "systems-uri");
-        if (device.Agent == "fence_redfish" && !namesSystem)
-        {
-            yield return "If the controller has several hosts, fencing now fails until you set systems_uri.";
-        }
-    }
-
-    private static string[] OnAgent(ResourceSpec resource) => resource.Agent switch
-    {
-        "libvirt:domain" => [$"{GuestEdit} Guests now migrate two at a time, and a shutdown waits for them."],
-        "xen:domain" or "ocf:heartbeat:VirtualDomain" or "ocf:heartbeat:Xen" => [GuestEdit],
-        "etcd:gateway" =>
-        [
-            "A gateway now takes a changed Secret without a restart, so Patroni must have the password that is in it. "
-            + "A constraint that keeps the address from the primary's node now causes a switchover.",
-        ],
-        "drbd:pool" =>
-        [
-            "A blank disk is now taken only by 'mkctl pool replace'. New volumes wait until both hosts are upgraded. "
-            + "systemd no longer forces a shutdown after 30 minutes, so that migrations and resyncs can finish.",
-        ],
-        "drbd:resource" when ValueOf(resource, "fencing") == "dont-care" =>
-            ["The status now warns of fencing=dont-care.", DifferingCopy],
-        "drbd:resource" or "drbd:volume" => [DifferingCopy],
-        "md:array" => ["systemd no longer forces a shutdown after 30 minutes, so that a resync can finish."],
-        "ocf:heartbeat:Filesystem" when GetsPanicOnErrors(resource) => [PanicOnErrors],
-        "ocf:heartbeat:anything" when IsOldCheck(resource) =>
-        [
-            "This check keeps a stale result while it is stopped. After the upgrade, delete the objects of its "
-            + "address and create or import it again. The address is down in between.",
-        ],
-        _ => [],
-    };
-
-    private static string[] OnSecrets(ResourceSpec resource) =>
-        resource.Agent.StartsWith("ocf:", StringComparison.Ordinal) && resource.SecretParameters.Count > 0
-            ? ["If anyone has run 'mkctl agent test' on it, viewers may have seen its secrets, so change them."]
-            : [];
-
-    private static bool GetsPanicOnErrors(ResourceSpec mount) => ValueOf(mount, "fstype") == "gfs2"
-        && !ValueOf(mount, "options").Split(',').Any(option => option.Split('=')[0] is "errors" or "debug");
-
-    private static bool HasMissingAsOff(FencingStep step) => FenceTarget.MissingAsOff.Any(step.Parameters.ContainsKey);
-
-    private static bool IsOldCheck(ResourceSpec resource) =>
-        ValueOf(resource, "monitor_hook").Contains("attrd_updater", StringComparison.Ordinal);
-
-    private static string ValueOf(ResourceSpec spec, string name) => spec.Parameters.GetValueOrDefault(name, "");
 }
