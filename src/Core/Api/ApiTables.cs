@@ -60,6 +60,21 @@ internal static class ApiTables
 
         public V1.DrillReport? Drill => snapshot.RowOf(Drill).Record;
 
-        public NotifyState? Notifications => snapshot.RowOf(Notify).Record;
+        /// <summary>The hosts may have booted since a backup, and that is no news after its restore.</summary>
+        public NotifyState? Notifications
+        {
+            get
+            {
+                var row = snapshot.RowOf(Notify);
+                if (row.Record is null || row.Revision > snapshot.History.Revision)
+                {
+                    return row.Record;
+                }
+
+                var restored = row.Record.Clone();
+                restored.Boots.Clear();
+                return restored;
+            }
+        }
     }
 }
