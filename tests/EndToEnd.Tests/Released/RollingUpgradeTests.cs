@@ -4,6 +4,7 @@ using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Demo;
 using Microkernel.EndToEnd.Tests.Clusters;
 using Microkernel.EndToEnd.Topology;
+using Microkernel.Released.Tests;
 using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Released;
