@@ -15,7 +15,8 @@ internal sealed class Predecessors(ClusterSnapshot snapshot, V1.Object starting)
 {
     private readonly List<(string Kind, string Name)> _uses = UsesOf(snapshot, starting);
 
-    public Refusal? Find() => FindChanged() ?? FindForgotten();
+    /// <summary>A check holds nothing, and those of several addresses are often alike.</summary>
+    public Refusal? Find() => HostCheck.Is(starting.Resource) ? null : FindChanged() ?? FindForgotten();
 
     /// <summary>After a restore, the service may run under a name that the backup does not know.</summary>
     private Refusal? FindForgotten() => snapshot.History.Id.Length == 0 ? null : (
