@@ -1,12 +1,15 @@
 """A year that begins with the packages of a released version, and whose first day is the upgrade to today's."""
 import shutil
+from dataclasses import replace
 
+import host_events  # It declares the reboot.
 from draw import Day
-from event import Event
+from event import ALL, Event
 from services.lab import Failure
 
 SOURCES = "/etc/apt/sources.list.d/microkernel.list"
 CORE = "/usr/sbin/microkerneld"
+POLICY = "/usr/sbin/policy-rc.d"
 
 
 def offer_old_packages(site, folder):
@@ -15,6 +18,13 @@ def offer_old_packages(site, folder):
     for host in site.hosts:
         host.run(f"mv {SOURCES} /root/today.list")
         host.write(SOURCES, f"deb [trusted=yes] file:/srv/shared/{name} ./\n")
+
+
+def keep_drivers(pair):
+    """apt then restarts nothing, as if it had been interrupted after the core's package."""
+    for host in pair.hosts:
+        host.write(POLICY, "#!/bin/sh\nexit 101\n")
+        host.run(f"chmod +x {POLICY}")
 
 
 def upgrade(pair, desk):
@@ -38,3 +48,4 @@ def versions(pair):
 
 
 DAY = Day((Event("upgrade", upgrade, planned=True),), host=0, delay=0)
+REBOOT_WITH_UNIT = Day((replace(ALL["reboot"], on="site"),), host=0, delay=0)
