@@ -90,7 +90,7 @@ public sealed class UpgradeNotesTests
     public void Timeout_WithWhichNoCoreCouldJoin_IsRefused() => Assert.Throws<CommandFailure>(
         () => UpgradeNotes.CheckSettings([new() { Cluster = new() { HeartbeatTimeout = new() { Seconds = 660 } } }]));
 
-    private static DriverStatus OldDriver => new() { Version = "0.2.0" };
+    private static DriverStatus OldDriver => new() { Version = "0.2.0+f2092095" };
 
     private static IReadOnlyList<string> NotesFrom(string version, params string[] specs) => UpgradeNotes.Of(
         [

@@ -17,7 +17,8 @@ internal static class UpgradeNotes
     public static IReadOnlyList<string> Of(IReadOnlyList<V1.Object> objects, GetStatusResponse status)
     {
         var oldest = status.Nodes.Min(node => Version.TryParse(node.Version, out var version) ? version : null);
-        var drivers = status.Nodes.SelectMany(node => node.Drivers).Select(driver => driver.Version).ToHashSet();
+        var drivers = status.Nodes.SelectMany(node => node.Drivers).Select(driver => driver.Version.Split('+')[0])
+            .ToHashSet();
         var notes =
             from earlier in Earlier.SkipWhile(one => oldest > one.Version && !drivers.Contains($"{one.Version}"))
             from item in objects
