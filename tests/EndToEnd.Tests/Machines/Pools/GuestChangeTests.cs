@@ -119,7 +119,7 @@ public sealed class GuestChangeTests : GuestTest
     private async Task GetsMoreHardwareAsync()
     {
         var memory = Last("memory");
-        await RefusedAsync("set web memory=1T --force", "make room first");
+        await RefusedAsync("set web memory=1T --force", "could not run web");
         await RefusedAsync("set web memory=160M", "would restart web");
 
         await MkctlAsync("disable web --wait");
