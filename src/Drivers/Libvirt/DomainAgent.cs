@@ -243,8 +243,9 @@ internal sealed partial class DomainAgent : IResourceAgent
         // Only one host may write the state volume, and the destination begins when the guest has arrived.
         _running.States.Finish(guest.Process, guest.StateVolume);
         using var destination = new Destination(operation.PeerNode, guest, _setup.Session);
+        var memory = _hypervisor is XenHypervisor && MemoryChannel.IsUsable ? MemoryChannel.NewAddress() : null;
         var migration = new OutgoingMigration(guest, _files, _volumes, _hypervisor, _setup.Time).RunAsync(
-            operation.PeerNode, () => destination.ConnectAsync(operation.Timeout, deadline), operation.Timeout,
+            operation.PeerNode, () => destination.ConnectAsync(memory, operation.Timeout, deadline), operation.Timeout,
             deadline);
         await MigrationProgress.FollowAsync(migration, guest.Name, operation.PeerNode, _hypervisor, _setup.State);
     }

@@ -68,9 +68,10 @@ internal sealed class HostAgent(
                 // Nothing changes on this host until the source connects.
                 var receive = new IncomingMigration(files, volumes, hypervisor, TimeProvider.System)
                     .Expect(operation.Meta);
-                return new(
-                    Outcome.Ok, ResourceState.Started,
-                    TunnelOffer.Make(operation, connections: 2, streams => receive(streams[0], streams[1])));
+                var memory = MemoryChannel.Accept(operation.Meta);
+                var offer = TunnelOffer.Make(
+                    operation, Connections.Count(memory), streams => receive(Connections.Of(streams, memory)));
+                return new(Outcome.Ok, ResourceState.Started, memory is null ? offer : $"{MemoryChannel.Name} {offer}");
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
                 var backup = await stopped.RequestAsync(
                     operation.Meta.GetValueOrDefault("guest", ""), operation.Meta.GetValueOrDefault("directory"),

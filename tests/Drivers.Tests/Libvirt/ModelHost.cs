@@ -116,7 +116,7 @@ internal sealed class ModelHost : IHypervisor, IDisposable
 
     public Task CancelSendingAsync(GuestProcess process, CancellationToken deadline) => Task.CompletedTask;
 
-    public Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
+    public Task CancelReceivingAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
         State = null;
         return Task.CompletedTask;

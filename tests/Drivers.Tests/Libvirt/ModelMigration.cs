@@ -112,14 +112,14 @@ internal sealed class ModelMigration : IDisposable
         return words.Length > 0 ? [$"{name}: {string.Join(' ', words)}"] : [];
     }
 
-    private async Task<(Stream Control, Stream Data)> ConnectAsync(ModelHost to)
+    private async Task<Connections> ConnectAsync(ModelHost to)
     {
         var control = await PairAsync();
         var data = await PairAsync();
         var receive = new IncomingMigration(to.Files, to.Volumes, to, DestinationTime)
             .Expect(IncomingMigration.ArgumentsOf(Guest, Timeout));
-        Reception = receive(control.Far, data.Far);
-        return (control.Near, data.Near);
+        Reception = receive(new(control.Far, data.Far));
+        return new(control.Near, data.Near);
     }
 
     private async Task<(Stream Near, Stream Far)> PairAsync()

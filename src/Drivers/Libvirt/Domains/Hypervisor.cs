@@ -47,6 +47,9 @@ internal abstract class Hypervisor(string driver) : IHypervisor
 
     public abstract Task CancelSendingAsync(GuestProcess process, CancellationToken deadline);
 
+    public virtual Task CancelReceivingAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline) =>
+        PowerOffAsync(process, patience, deadline);
+
     /// <summary>Tells a guest the size of a disk; returns whether that worked.</summary>
     public abstract Task<bool> TryAnnounceSizeAsync(string guest, string device, long bytes, TimeSpan patience);
 
@@ -85,6 +88,7 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         return isCut;
     }
 
+    /// <summary>Ends the process, and does so without libvirt if that takes longer than the patience.</summary>
     public async Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
         if (await HasAsync(process, deadline) && await TryVirshAsync(patience, "destroy", $"{process.Id}") is null)

@@ -19,6 +19,6 @@ internal interface IHypervisor
     /// <summary>Makes sure that the guest's memory is no longer being sent. The guest keeps running.</summary>
     Task CancelSendingAsync(GuestProcess process, CancellationToken deadline);
 
-    /// <summary>Ends the process, and does so without libvirt if that takes longer than the patience.</summary>
-    Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline);
+    /// <summary>Ends what has arrived of a guest, and does so without libvirt if that exceeds the patience.</summary>
+    Task CancelReceivingAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline);
 }

@@ -65,9 +65,20 @@ internal sealed class XenHypervisor() : Hypervisor("xen")
         }
     }
 
+    /// <summary>libvirt can hang for good while it receives a guest, and then serves no other guest either.</summary>
+    public override async Task CancelReceivingAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
+    {
+        if (await TryVirshAsync(patience, "list", "--uuid") is null)
+        {
+            await RestartLibvirtAsync(deadline);
+        }
+
+        await PowerOffAsync(process, patience, deadline);
+    }
+
     /// <summary>
     /// After a migration that broke off, libvirt keeps the guest listed and locked until its daemon ends, and refuses
-    /// to start it. systemd restarts the daemon, and other guests keep running.
+    /// to start it.
     /// </summary>
     protected override async Task KillAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)
     {
@@ -79,9 +90,15 @@ internal sealed class XenHypervisor() : Hypervisor("xen")
 
         if (await FindAsync(process, deadline) is null && await HasAsync(process, deadline))
         {
-            var daemon = File.Exists("/run/virtxend.pid") ? "virtxend" : "libvirtd";
-            await Pkill.TryRunAsync(deadline, "-KILL", "--pidfile", $"/run/{daemon}.pid", "--exact", daemon);
+            await RestartLibvirtAsync(deadline);
         }
+    }
+
+    /// <summary>systemd starts the killed daemon again, and the guests keep running.</summary>
+    private static async Task RestartLibvirtAsync(CancellationToken deadline)
+    {
+        var daemon = File.Exists("/run/virtxend.pid") ? "virtxend" : "libvirtd";
+        await Pkill.TryRunAsync(deadline, "-KILL", "--pidfile", $"/run/{daemon}.pid", "--exact", daemon);
     }
 
     private static async Task<XenDomain?> FindAsync(GuestProcess process, CancellationToken deadline) =>

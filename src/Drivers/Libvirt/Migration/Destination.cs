@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
@@ -17,26 +18,35 @@ internal sealed class Destination(string peer, GuestSpec guest, IDriverSession s
 
     private readonly Tunnel _tunnel = new();
 
-    /// <summary>Opens both connections. The first stays idle during the copy, so TCP's keepalive watches it.</summary>
-    public async Task<(Stream Control, Stream Data)> ConnectAsync(TimeSpan timeout, CancellationToken deadline)
+    /// <param name="memory">The address to propose for a <see cref="MemoryChannel"/>, which 0.3.0 ignores.</param>
+    /// <param name="timeout">Of the migration.</param>
+    /// <param name="deadline">Fires at that timeout.</param>
+    public async Task<Connections> ConnectAsync(IPAddress? memory, TimeSpan timeout, CancellationToken deadline)
     {
-        var offer = (await AskAsync(timeout, deadline)).Split(' ');
+        var answer = (await AskAsync(memory, timeout, deadline)).Split(' ');
+        var accepted = answer[0] == MemoryChannel.Name ? memory : null;
+        var offer = accepted is null ? answer : answer[1..];
         var port = int.Parse(offer[0], CultureInfo.InvariantCulture);
-        var control = await _tunnel.ConnectAsync(offer[2..], port, offer[1], deadline);
+        var streams = new List<Stream>();
         try
         {
-            return (control, await _tunnel.ConnectAsync(offer[2..], port, offer[1], deadline));
+            while (streams.Count < Connections.Count(accepted))
+            {
+                streams.Add(await _tunnel.ConnectAsync(offer[2..], port, offer[1], deadline));
+            }
+
+            return Connections.Of(streams, accepted);
         }
         catch
         {
-            await control.DisposeAsync();
+            streams.ForEach(stream => stream.Dispose());
             throw;
         }
     }
 
     public void Dispose() => _tunnel.Dispose();
 
-    private async Task<string> AskAsync(TimeSpan timeout, CancellationToken deadline)
+    private async Task<string> AskAsync(IPAddress? memory, TimeSpan timeout, CancellationToken deadline)
     {
         var request = new InstructResourceRequest
         {
@@ -45,6 +55,11 @@ internal sealed class Destination(string peer, GuestSpec guest, IDriverSession s
             Command = IncomingMigration.Command,
             Arguments = { IncomingMigration.ArgumentsOf(guest, timeout), { "fingerprint", _tunnel.Fingerprint } },
         };
+        if (memory is not null)
+        {
+            request.Arguments[MemoryChannel.Name] = $"{memory}";
+        }
+
         using var channel = DriverSocketChannel.Open(session.CoreSocket);
         for (var attempt = 1; ; attempt++)
         {

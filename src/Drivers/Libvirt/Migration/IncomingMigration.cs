@@ -27,9 +27,9 @@ internal sealed class IncomingMigration(
         ["seconds"] = $"{(int)Math.Min(Math.Ceiling(timeout.TotalSeconds), SecondsMax)}",
     };
 
-    /// <summary>Reads them, and returns what serves the source's two connections.</summary>
+    /// <summary>Reads them, and returns what serves the source's connections.</summary>
     /// <exception cref="AgentArgumentException">One is missing or malformed.</exception>
-    public Func<Stream, Stream, Task> Expect(IReadOnlyDictionary<string, string> arguments)
+    public Func<Connections, Task> Expect(IReadOnlyDictionary<string, string> arguments)
     {
         var name = GuestSpec.CheckName("meta[\"guest\"]", arguments.GetValueOrDefault("guest", ""));
         var disks = arguments.GetValueOrDefault("volumes", "").Split(',')
@@ -47,18 +47,18 @@ internal sealed class IncomingMigration(
 
         var migration = new MigrationRecord(new(name, id), disks, MigrationPhase.Arriving);
         _stateVolume = disks.Find(volume => volume == arguments.GetValueOrDefault("state-volume"));
-        return (control, data) => RunAsync(migration, TimeSpan.FromSeconds(seconds), control, data);
+        return connections => RunAsync(migration, TimeSpan.FromSeconds(seconds), connections);
     }
 
     /// <summary>The time limit is the source's, and holds even if the source stands still.</summary>
-    private async Task RunAsync(MigrationRecord migration, TimeSpan timeout, Stream control, Stream data)
+    private async Task RunAsync(MigrationRecord migration, TimeSpan timeout, Connections connections)
     {
         using var limit = new CancellationTokenSource(timeout, time);
         using var turn = await files.Migrations.Turns.TakeAsync(migration.Guest, interrupts: true, limit.Token);
         await using var interruption = turn.Interrupted.Register(limit.Cancel);
         try
         {
-            await ReceiveAsync(migration, control, data, limit.Token);
+            await ReceiveAsync(migration, connections, limit.Token);
         }
         catch (Exception e) when (e is IOException or OperationCanceledException)
         {
@@ -66,7 +66,7 @@ internal sealed class IncomingMigration(
         }
 
         await limit.CancelAsync();
-        await control.DisposeAsync();
+        await connections.Control.DisposeAsync();
         if (!turn.Interrupted.IsCancellationRequested)
         {
             using var attempt = CancellationTokenSource.CreateLinkedTokenSource(turn.Interrupted);
@@ -75,8 +75,9 @@ internal sealed class IncomingMigration(
         }
     }
 
-    private async Task ReceiveAsync(MigrationRecord migration, Stream control, Stream data, CancellationToken ended)
+    private async Task ReceiveAsync(MigrationRecord migration, Connections connections, CancellationToken ended)
     {
+        var (control, data, memory) = connections;
         var seed = await Frames.ReadAsync(control, ended);
         try
         {
@@ -90,6 +91,8 @@ internal sealed class IncomingMigration(
 
         await Frames.WriteAsync(control, [], ended);
         _ = ForwardAsync(data, ended);
+        // If it fails, the source loses its connection, and reports that.
+        _ = memory?.ReceiveAsync(ended);
         var phase = await Frames.ReadAsync(control, ended) switch
         {
             [Frames.HandedOverRunning] => MigrationPhase.Arrived,

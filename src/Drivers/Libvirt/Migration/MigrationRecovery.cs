@@ -83,7 +83,7 @@ internal sealed class MigrationRecovery(MigrationRecords records, VolumeHooks vo
     {
         if (migration.Phase == MigrationPhase.Arriving)
         {
-            await hypervisor.PowerOffAsync(migration.Process, patience, deadline);
+            await hypervisor.CancelReceivingAsync(migration.Process, patience, deadline);
         }
         else if (migration.Phase == MigrationPhase.Leaving)
         {

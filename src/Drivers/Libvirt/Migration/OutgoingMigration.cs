@@ -15,27 +15,24 @@ internal sealed class OutgoingMigration(
 
     /// <summary>Moves the guest. The caller has the guest's turn.</summary>
     /// <param name="peer">Name of the destination.</param>
-    /// <param name="connect">Returns the connections to it: one for the two drivers, and one for libvirt.</param>
+    /// <param name="connect">Returns the connections to it.</param>
     /// <param name="timeout">Of the action.</param>
     /// <param name="deadline">Fires at that timeout.</param>
     public async Task RunAsync(
-        string peer, Func<Task<(Stream Control, Stream Data)>> connect, TimeSpan timeout, CancellationToken deadline)
+        string peer, Func<Task<Connections>> connect, TimeSpan timeout, CancellationToken deadline)
     {
         using var copying = new CancellationTokenSource(timeout * ShareForCopying, time);
         try
         {
-            var (control, data) = await connect();
-            await using (control)
-            await using (data)
-            {
-                await PrepareAsync(peer, control, deadline);
-                var state = await hypervisor.VirshAsync(deadline, "domstate", "--reason", guest.Name);
-                await MigrateAsync(control, data, copying.Token, deadline);
-                var isPaused = state.StartsWith("paused", StringComparison.Ordinal);
-                // This host's process has ended, so the deadline must not keep the guest from running there.
-                await Frames.WriteAsync(
-                    control, [isPaused ? Frames.HandedOverPaused : Frames.HandedOverRunning], CancellationToken.None);
-            }
+            await using var connections = await connect();
+            await PrepareAsync(peer, connections.Control, deadline);
+            var state = await hypervisor.VirshAsync(deadline, "domstate", "--reason", guest.Name);
+            await MigrateAsync(connections, copying.Token, deadline);
+            var isPaused = state.StartsWith("paused", StringComparison.Ordinal);
+            // This host's process has ended, so the deadline must not keep the guest from running there.
+            await Frames.WriteAsync(
+                connections.Control, [isPaused ? Frames.HandedOverPaused : Frames.HandedOverRunning],
+                CancellationToken.None);
         }
         catch (ResourceActionException e) when (copying.IsCancellationRequested)
         {
@@ -75,8 +72,9 @@ internal sealed class OutgoingMigration(
     /// then run on both hosts. Killing virsh does not cancel a migration, but cutting its connection does. Only
     /// with Xen does virsh not return then, and the recovery has to cancel it.
     /// </remarks>
-    private async Task MigrateAsync(Stream control, Stream data, CancellationToken copying, CancellationToken deadline)
+    private async Task MigrateAsync(Connections connections, CancellationToken copying, CancellationToken deadline)
     {
+        var (control, data, memory) = connections;
         var path = files.PrivateOf(guest.Name, "migration");
         File.Delete(path);
         using var listener = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
@@ -91,7 +89,10 @@ internal sealed class OutgoingMigration(
             string[] rate = guest.MigrationRateMiB is { } mebibytes && hypervisor is KvmHypervisor
                 ? [$"--bandwidth={mebibytes}"]
                 : [];
-            string[] migrate = ["migrate", "--live", "--p2p", "--tunnelled", "--suspend", .. rate, guest.Name];
+            // If it fails, the sender loses its connection, and virsh reports that.
+            _ = memory?.SendAsync(cut.Token);
+            var way = memory is null ? "--tunnelled" : $"--migrateuri={memory.Uri}";
+            string[] migrate = ["migrate", "--live", "--p2p", way, "--suspend", .. rate, guest.Name];
             var virsh = hypervisor.VirshAsync(abandoned.Token, [.. migrate, .. hypervisor.MigrationThrough(path)]);
             await Task.WhenAny(virsh, broken);
             await virsh.WaitAsync(MigrationRecovery.Patience, time, deadline);

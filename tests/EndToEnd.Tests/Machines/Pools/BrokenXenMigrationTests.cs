@@ -10,7 +10,7 @@ namespace Microkernel.EndToEnd.MachineTests.Pools;
 public sealed class BrokenXenMigrationTests : GuestTest
 {
     [Fact(Explicit = true)]
-    public async Task Guest_StaysWhenTheConnectionIsCut_AndStartsOnTheDestinationWhenTheSourceIsLost()
+    public async Task Guest_StaysAfterACutOrAHang_AndStartsOnTheDestinationWhenTheSourceIsLost()
     {
         await FormAsync(new MachineSpec(Data) { HasXen = true }, ClusterPrograms.LibvirtDriver);
         await StartLibvirtAsync();
@@ -18,13 +18,16 @@ public sealed class BrokenXenMigrationTests : GuestTest
         await MkctlAsync(CreateGuest);
         await InSyncAsync("web-disk0");
         var source = await Cluster.WhereAsync("web");
+        var destination = MachineStack.Other(source);
 
-        await StaysAfterACutAsync(source);
-        await MigratesAtTheNextAttemptAsync(MachineStack.Other(source));
-        await StartsOnTheDestinationAsync(MachineStack.Other(source));
+        await StaysAfterAsync(source, () => Cluster.RunAsync(source, "ss --kill --tcp dport = :7420"));
+        await StaysAfterAsync(source, () => Cluster.RunAsync(destination, "pkill -STOP '^(libvirtd|libxl-save)'"));
+        await Cluster.RunAsync(destination, "pkill -KILL libxl-save || true");
+        await MigratesAtTheNextAttemptAsync(destination);
+        await StartsOnTheDestinationAsync(destination);
     }
 
-    private async Task StaysAfterACutAsync(string source)
+    private async Task StaysAfterAsync(string source, Func<Task> fault)
     {
         var domain = await Cluster.RunAsync(source, "xl domid web");
         await Cluster.RunOnBothAsync("touch /run/not-fenced");
@@ -32,22 +35,26 @@ public sealed class BrokenXenMigrationTests : GuestTest
         // Otherwise the cluster would complete the move by a restart.
         await MkctlAsync("cancel web");
 
-        await Cluster.RunAsync(source, "ss --kill --tcp dport = :7420; pkill -CONT libxl-save");
+        await fault();
+        await Cluster.RunAsync(source, "pkill -CONT libxl-save");
 
         await RestsAsync(failures: 1);
         await Cluster.RunOnBothAsync(
             "while drbdsetup show | grep allow-two-primaries; do sleep 3; done; test -e /run/not-fenced");
         Assert.Equal(domain, await Cluster.RunAsync(source, "xl domid web"));
+        await MkctlAsync("cleanup web");
+        await RestsAsync(failures: 0);
     }
 
     private async Task MigratesAtTheNextAttemptAsync(string destination)
     {
-        await MkctlAsync("cleanup web");
-        await RestsAsync(failures: 0);
+        var daemon = await Cluster.RunAsync(destination, "cat /run/libvirtd.pid");
 
         await MkctlAsync($"move web {destination} --wait");
 
         await Cluster.RunAsync(destination, "virsh domstate --reason web | grep -E 'running .(migrated|unpaused)'");
+        // The cluster repeats a migration in which the daemon has hung.
+        Assert.Equal(daemon, await Cluster.RunAsync(destination, "cat /run/libvirtd.pid"));
     }
 
     private async Task StartsOnTheDestinationAsync(string source)
