@@ -14,10 +14,10 @@ public static class Drbd9Modules
     /// <summary>Copies them to a machine's folder, if they are given.</summary>
     internal static void CopyTo(string home)
     {
-        foreach (var name in AreGiven ? (string[])["drbd.ko", "drbd_transport_tcp.ko"] : [])
+        foreach (var module in AreGiven ? Directory.GetFiles(Folder, "*.ko") : [])
         {
             var target = Directory.CreateDirectory(Path.Combine(home, "drbd9"));
-            File.Copy(Path.Combine(Folder, name), Path.Combine(target.FullName, name), overwrite: true);
+            File.Copy(module, Path.Combine(target.FullName, Path.GetFileName(module)), overwrite: true);
         }
     }
 }
