@@ -58,6 +58,7 @@ public sealed class CreationTests : PoolTest
             dd if=/dev/zero of={Data.Path} bs=1M count=64 conv=nocreat,fsync; sync
             """);
         await PowerCycleAsync("n1");
+        await Cluster.WaitForAsync(s => s.Problems.Any(p => p.Code == "MK-POOL-DISK"), "the blank disk is reported");
         await MkctlAsync($"pool replace fast n1={Data.Path}");
         await InSyncAsync("data");
         await MkctlAsync("move data n1 --wait");
@@ -65,8 +66,7 @@ public sealed class CreationTests : PoolTest
 
         await HoldAfterAsync("n1", "lvm", "lvremove*", "volume destroy data --yes");
         await PowerCycleAsync("n1");
-        await Cluster.OnBothAsync("fast");
-        await MkctlAsync("volume destroy data --yes");
+        await MkctlAsync("job watch 2");
         await Cluster.RunOnBothAsync("[ -z \"$(lvs --noheadings)\" ]");
     }
 }
