@@ -32,6 +32,18 @@ public sealed class DrillSummaryTests
         Assert.Empty(drill.Losses);
     }
 
+    [Theory]
+    [InlineData("MK-LINK-UNSTEADY the link of eth0 has returned", true)]
+    [InlineData("MK-NO-LINK eth0 still has no link", false)]
+    public void Drill_AfterADriverHasReportedAnotherKindOfObstacle_IsDueAgain(string obstacle, bool isDue)
+    {
+        var unplugged = Snapshots.Online("a", "b").Attribute("b", "obstacle:ip", "MK-NO-LINK eth0 has no link");
+
+        var later = unplugged.Attribute("b", "obstacle:ip", obstacle);
+
+        Assert.Equal(isDue, DrillInputs.Of(later, _quorum) != DrillInputs.Of(unplugged, _quorum));
+    }
+
     [Fact]
     public void Status_WithoutQuorum_IsNotKnown() =>
         Assert.Equal(DrillVerdict.Unknown, StatusOf(Drilled(), quorate: false).Drill.Verdict);

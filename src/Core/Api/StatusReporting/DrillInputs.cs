@@ -1,4 +1,5 @@
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
 
@@ -36,6 +37,7 @@ internal static class DrillInputs
                 yield return $"{node} {driver.Name} {driver.State}";
             }
         }
+
         foreach (var (at, record) in snapshot.StoredResources.Notable)
         {
             if (record.State != RecordedState.Stopped || record.LastFailure is not null)
@@ -47,6 +49,12 @@ internal static class DrillInputs
         foreach (var (device, check) in snapshot.DeviceChecks)
         {
             yield return $"{device} {check.Reason.Length == 0}";
+        }
+
+        // The drill's own finding of a dead link would otherwise keep addresses off the host after its repair.
+        foreach (var obstacle in NodeAttributes.Obstacles(snapshot))
+        {
+            yield return $"{obstacle.Node} {obstacle.Resource} {obstacle.Code}";
         }
 
         // Scores follow the lag of a replica and progress rises all the time: a score counts by its magnitude, progress
