@@ -1,8 +1,10 @@
 """What breaks. Nobody cleans up the failures that the cluster records."""
 from time import sleep
 
+import status
 from event import A_FAILOVER, EVERY_SERVICE, event
 from hardware import ADMIN, SERVICE
+from waiting import until
 
 
 @event(on="site", interrupts={"site": 1}, often=3)
@@ -72,6 +74,8 @@ def power_cut_with_bmc(pair, host):
 
 @event(on="site", interrupts=A_FAILOVER, seconds=15, often=0)
 def service_cable(pair, host):
+    """An address only goes to a steady link, and an earlier day may have ended with a link's return."""
+    until("steady links", lambda: not status.has_unsteady_link(status.read(host)))
     with host.unplugged(SERVICE):
         sleep(20)
 

@@ -41,3 +41,8 @@ def unrest(shown):
         if not resource.get("disabled") and not means(resource["verdict"]["availability"], "available"):
             yield f"{resource['name']} is not available"
     yield from (problem["message"] for problem in shown.get("problems", []) if problem["code"] in PASSING)
+
+
+def has_unsteady_link(shown):
+    return any(obstacle.get("code") == "MK-LINK-UNSTEADY"
+               for resource in shown.get("resources", []) for obstacle in resource.get("obstacles", []))
