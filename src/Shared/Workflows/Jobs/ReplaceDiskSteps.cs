@@ -72,7 +72,9 @@ internal sealed class ReplaceDiskSteps(Job job, JobCalls calls) : JobSteps
         {
             return new JobStep.Fail(
                 $"{node} could not tell the new disk from the lost one, which had the same path.",
-                Remedy: $"Repeat this when {node} is in service, or give the disk's path in /dev/disk/by-id.");
+                Remedy: Replace.Disk.StartsWith("/dev/disk/by-id/", StringComparison.Ordinal)
+                    ? $"Repeat this when {node} is in service."
+                    : $"Repeat this when {node} is in service, or give the disk's path in /dev/disk/by-id.");
         }
 
         job.Situation = $"Check that the parameter on.{node}.disk of {pool.Name} is {Replace.Disk}.";
