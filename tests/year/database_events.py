@@ -90,4 +90,5 @@ def primary_lost_beside_stale_copy(pair, host):
 
 @event(on="pg", interrupts={"pg": 1}, often=0)
 def database_declared_anew(pair, host):
-    pair.do(host, f"mkctl postgres delete pg; mkctl create postgres pg {ADDRESSES['pg']}/24 --wait")
+    with pair.colour.deleting("pg"):
+        pair.do(host, f"mkctl postgres delete pg; sleep 5; mkctl create postgres pg {ADDRESSES['pg']}/24 --wait")

@@ -2,7 +2,7 @@
 import json
 import re
 import time
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
@@ -68,11 +68,23 @@ class Colour:
         self.clients = clients
         self.old_warnings = set()
         self.green = []
+        self.deleted = None
+
+    @contextmanager
+    def deleting(self, resource):
+        """A status may be green while it shows that the administrator has deleted what the client waits for."""
+        self.deleted = resource
+        try:
+            yield
+        finally:
+            self.deleted = None
 
     def look(self, host):
         if any(client.is_waiting and time.time() - client.served > 3 for client in self.clients):
             with suppress(Failure):
                 shown = status.read(host)
+                if self.deleted and not status.lists(shown, self.deleted):
+                    return
                 if not status.is_critical(shown) and status.warnings(shown) <= self.old_warnings:
                     self.green.append(Sighting(datetime.fromisoformat(shown["time"]).timestamp(), host.name))
 

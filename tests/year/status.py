@@ -46,3 +46,7 @@ def unrest(shown):
 def has_unsteady_link(shown):
     return any(obstacle.get("code") == "MK-LINK-UNSTEADY"
                for resource in shown.get("resources", []) for obstacle in resource.get("obstacles", []))
+
+
+def lists(shown, name):
+    return any(resource["name"] == name for resource in shown.get("resources", []))
