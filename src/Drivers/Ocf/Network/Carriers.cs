@@ -15,10 +15,13 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
     /// <summary>When a switch restarts, all hosts must have reported their loss before an address leaves one.</summary>
     private static readonly TimeSpan DownAfter = TimeSpan.FromSeconds(4);
 
+    /// <summary>How much sooner a link is down for each recent outage, however long that was.</summary>
+    private static readonly TimeSpan PerOutage = TimeSpan.FromSeconds(1);
+
     /// <summary>A classic spanning tree blocks a port for 30 s after its link has returned.</summary>
     private static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(45);
 
-    private readonly Dictionary<string, (bool IsUp, long? Since, TimeSpan Lost)> _seen = [];
+    private readonly Dictionary<string, (bool IsUp, long? Since, int Outages)> _seen = [];
 
     /// <summary>Returns why an address should not be on a link; null if nothing is known against that.</summary>
     public ResourceObstacle? Against(string link)
@@ -29,20 +32,20 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
             return null;
         }
 
-        var last = _seen.GetValueOrDefault(link, (IsUp: true, Since: null, Lost: TimeSpan.Zero));
+        var last = _seen.GetValueOrDefault(link, (IsUp: true, Since: null, Outages: 0));
         var age = last.Since is { } changed ? time.GetElapsedTime(changed) : TimeSpan.MaxValue;
         if (last.IsUp != isUp)
         {
             // The outages of a link that flaps add up.
-            var lost = isUp ? last.Lost + age : age < SteadyAfter ? last.Lost : TimeSpan.Zero;
-            last = (isUp, time.GetTimestamp(), lost);
+            var outages = isUp ? last.Outages + 1 : age < SteadyAfter ? last.Outages : 0;
+            last = (isUp, time.GetTimestamp(), outages);
             age = TimeSpan.Zero;
         }
 
         _seen[link] = last;
         if (!isUp)
         {
-            return new(last.Lost + age < DownAfter ? Unsteady : Unreachable, $"{link} has no link");
+            return new((last.Outages * PerOutage) + age < DownAfter ? Unsteady : Unreachable, $"{link} has no link");
         }
 
         return age < SteadyAfter

@@ -21,12 +21,27 @@ public sealed class CarriersTests : IDisposable
         Assert.Null(After(1, "up"));
     }
 
-    [Fact]
-    public void Link_ThatFlaps_DrivesAwayAfterFourSecondsInAll()
+    [Theory]
+    [InlineData(3)]
+    [InlineData(20)]
+    public void Link_LostSoonAfterOneOutage_StillLeavesOtherHostsTimeToReportTheirLoss(int outage)
     {
         After(0, "down");
-        After(3, "up");
-        Assert.Equal("MK-LINK-UNSTEADY", After(1, "down"));
+        After(outage, "up");
+        Assert.Equal("MK-LINK-UNSTEADY", After(10, "down"));
+        Assert.Equal("MK-LINK-UNSTEADY", After(2, "down"));
+        Assert.Equal("MK-NO-LINK", After(1, "down"));
+    }
+
+    [Fact]
+    public void Link_ThatFlapsEverySecond_DrivesAwayAtItsFifthOutageUntilItIsSteady()
+    {
+        for (var outage = 1; outage <= 4; outage++)
+        {
+            Assert.Equal("MK-LINK-UNSTEADY", After(1, "down"));
+            After(1, "up");
+        }
+
         Assert.Equal("MK-NO-LINK", After(1, "down"));
         After(1, "up");
         Assert.Equal("MK-LINK-UNSTEADY", After(45, "down"));
