@@ -154,8 +154,15 @@ class CareTrial(PatroniTrial):
         self.cluster.run(f"mkctl unstandby {replica}")
         replica.run("until pkill -STOP pg_basebackup; do sleep 0.02; done")
 
-    def recreate(self, *_):
+    def recreate(self, _, replica):
+        """The replica is the last to stop, and must not be asked to take over."""
+        folder = "/run/systemd/system/microkernel-patroni@patroni.service.d"
+        replica.run(f"""mkdir -p {folder}
+            printf '%s\\n' '[Service]' ExecStop= 'ExecStop=sleep 5' >{folder}/slow.conf; systemctl daemon-reload""")
+        before = self.promotions()
         self.delete()
+        expect(self.promotions() <= before, f"the deletion led to {self.promotions() - before}")
+        replica.run(f"rm {folder}/slow.conf; systemctl daemon-reload")
         print(self.declare_again(), flush=True)
 
     def recreate_with_stale_copy(self, primary, replica):
@@ -169,6 +176,10 @@ class CareTrial(PatroniTrial):
         leads = f"{self.database.psql} -c 'select pg_is_in_recovery()' | grep f"
         expect(not replica.succeeds(leads), "the stale copy leads")
         self.cluster.run(f"mkctl unstandby {primary}")
+
+    def promotions(self):
+        events = self.cluster.run("mkctl events --limit 500")
+        return {line for line in events.splitlines() if "promote patroni" in line}
 
     def delete(self):
         answer = self.cluster.run("mkctl postgres delete patroni 2>&1")

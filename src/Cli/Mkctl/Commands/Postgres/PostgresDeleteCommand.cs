@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Volumes;
+using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.V1;
 using Microkernel.Workflows.Recipes;
@@ -43,20 +44,34 @@ internal sealed class PostgresDeleteCommand : ClusterCommand
             (invoker, options) => new ObjectService.ObjectServiceClient(invoker).DeleteAsync(check, options),
             cancellation);
 
-        // Patroni needs the gateway for its stop, and the gateway deletes the keys.
-        var last = objects.FindAll(
-            one => one.Secret is not null || one.Resource?.Agent == Databases.GatewayAgent
-                || one.Location?.Resource == name);
-        if (objects.Except(last).Select(one => one.Reference()).ToList() is [_, ..] first)
+        // Patroni needs the gateway for its stop, and the gateway deletes the keys. The constraints stay until then,
+        // or the cluster would try to promote the member that stops last.
+        if (objects.FindAll(one => one.Resource is { Agent: not Databases.GatewayAgent }) is [_, ..] served)
         {
-            await StorageCalls.DeleteAsync(session, first, cancellation);
+            await DisableAsync(session, served.ConvertAll(one => one.Name()), cancellation);
         }
 
         await ForgetAsync(session, name, cancellation);
-        var answer = await StorageCalls.DeleteAsync(session, last.Select(one => one.Reference()), cancellation);
+        var answer = await StorageCalls.DeleteAsync(session, check.Objects, cancellation);
         session.Print(answer, [$"Resource/{name}"], () => session.Out.WriteLine(
             $"{name} is deleted. Its data is kept on the hosts, in /var/lib/postgresql/patroni/{name}."));
         return ExitCodes.Ok;
+    }
+
+    private static async Task DisableAsync(CommandSession session, List<string> names, CancellationToken cancellation)
+    {
+        var (_, answer) = await ChangeCommand.ApplyAsync(
+            session,
+            async () =>
+            {
+                var resources = await DeclaredObjects.ResourcesAsync(session, names, cancellation);
+                resources.ToList().ForEach(ResourceSwitch.Disable.Set);
+                return resources;
+            },
+            cancellation);
+        var (goal, undo) = (Goal.Of(ResourceTarget.Stopped, names), $"mkctl enable {string.Join(' ', names)}");
+        await new GoalTracker(session, $"Stopping {string.Join(", ", names)}", goal, undo) { Waits = true }
+            .FinishAsync(answer.Revision, cancellation);
     }
 
     private static async Task ForgetAsync(CommandSession session, string name, CancellationToken cancellation)
