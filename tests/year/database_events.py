@@ -90,5 +90,5 @@ def primary_lost_beside_stale_copy(pair, host):
 
 @event(on="pg", interrupts={"pg": 1}, often=0)
 def database_declared_anew(pair, host):
-    with pair.colour.deleting("pg"):
+    with pair.colour.deleting("pg-patroni"):
         pair.do(host, f"mkctl postgres delete pg; sleep 5; mkctl create postgres pg {ADDRESSES['pg']}/24 --wait")

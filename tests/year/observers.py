@@ -72,7 +72,7 @@ class Colour:
 
     @contextmanager
     def deleting(self, resource):
-        """A status may be green while it shows that the administrator has deleted what the client waits for."""
+        """A status may be green while it shows that what the client waits for is disabled or deleted."""
         self.deleted = resource
         try:
             yield
@@ -83,7 +83,7 @@ class Colour:
         if any(client.is_waiting and time.time() - client.served > 3 for client in self.clients):
             with suppress(Failure):
                 shown = status.read(host)
-                if self.deleted and not status.lists(shown, self.deleted):
+                if self.deleted and not status.is_to_run(shown, self.deleted):
                     return
                 if not status.is_critical(shown) and status.warnings(shown) <= self.old_warnings:
                     self.green.append(Sighting(datetime.fromisoformat(shown["time"]).timestamp(), host.name))

@@ -48,5 +48,5 @@ def has_unsteady_link(shown):
                for resource in shown.get("resources", []) for obstacle in resource.get("obstacles", []))
 
 
-def lists(shown, name):
-    return any(resource["name"] == name for resource in shown.get("resources", []))
+def is_to_run(shown, name):
+    return any(resource["name"] == name and not resource.get("disabled") for resource in shown.get("resources", []))
