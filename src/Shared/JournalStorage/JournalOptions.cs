@@ -16,9 +16,14 @@ public sealed record JournalOptions(string Directory)
     public long BytesMax { get; init; } = BytesMaxDefault;
 
     /// <summary>
-    /// What the files are brought down to, so that a busy second does not go beyond <see cref="BytesMax"/>.
+    /// What the files are brought down to, so that they stay within <see cref="BytesMax"/> until the next checkpoint.
     /// </summary>
     internal long KeptBytesMax => BytesMax - FileBytesMax / 4;
+
+    /// <summary>
+    /// So many bytes of records force a checkpoint. They take more on the disk, with their indexes and the log.
+    /// </summary>
+    internal long UnsavedBytesMax => (BytesMax - KeptBytesMax) / 4;
 
     /// <summary>
     /// A file that has grown to this gets a successor before the day is over, so that little goes at a time.

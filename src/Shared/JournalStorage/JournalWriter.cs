@@ -19,7 +19,7 @@ public sealed class JournalWriter : IDisposable
     private readonly List<(string Path, DayFile File)> _open = [];
     private readonly List<(DateTimeOffset From, string Path)> _files;
     private DateTimeOffset _newest;
-    private bool _isDirty;
+    private long _unsavedBytes;
 
     /// <summary>Makes the folder, for its owner alone: agents print what not everybody should read.</summary>
     /// <param name="options">Where, and how much.</param>
@@ -60,7 +60,12 @@ public sealed class JournalWriter : IDisposable
                     Rescue(path, e.Message);
                     Open(path).Add(together);
                 }
-                _isDirty = true;
+                _unsavedBytes += together.Sum(record => record.CalculateSize());
+            }
+
+            if (_unsavedBytes > _options.UnsavedBytesMax)
+            {
+                Checkpoint();
             }
         }
     }
@@ -73,7 +78,7 @@ public sealed class JournalWriter : IDisposable
     {
         lock (_lock)
         {
-            if (!_isDirty)
+            if (_unsavedBytes == 0)
             {
                 return;
             }
@@ -90,7 +95,7 @@ public sealed class JournalWriter : IDisposable
                 }
             }
 
-            _isDirty = false;
+            _unsavedBytes = 0;
             if (new FileInfo(_files[^1].Path) is { Exists: true } last && last.Length > _options.FileBytesMax)
             {
                 BeginFile();

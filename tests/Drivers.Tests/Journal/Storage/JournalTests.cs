@@ -112,6 +112,19 @@ public sealed class JournalTests : IDisposable
     }
 
     [Fact]
+    public void Append_MoreThanTheBoundBetweenTwoCheckpoints_StaysWithinIt()
+    {
+        const long BytesMax = 16 << 20;
+        using var writer = _journal.Write(BytesMax);
+        for (var second = 0; second < 800; second++)
+        {
+            writer.Append(Enumerable.Range(0, 20).Select(i =>
+                Record(second * 20 + i, Noon.AddSeconds(second).AddMilliseconds(i), size: 1000, "kind:event")));
+            Assert.InRange(new DirectoryInfo(_journal.Folder).EnumerateFiles().Sum(file => file.Length), 1, BytesMax);
+        }
+    }
+
+    [Fact]
     public void Append_FileIsDamaged_SetsItAsideAndSavesTheRest()
     {
         using (var writer = _journal.Write())
