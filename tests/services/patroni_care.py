@@ -155,7 +155,8 @@ class CareTrial(PatroniTrial):
         replica.run("until pkill -STOP pg_basebackup; do sleep 0.02; done")
 
     def recreate(self, _, replica):
-        """The replica is the last to stop, and must not be asked to take over."""
+        """A refused deletion leaves nothing pending. The replica stops last, and must not be asked to take over."""
+        self.cluster.run("mkctl maintenance on; ! mkctl postgres delete patroni; mkctl maintenance off")
         folder = "/run/systemd/system/microkernel-patroni@patroni.service.d"
         replica.run(f"""mkdir -p {folder}
             printf '%s\\n' '[Service]' ExecStop= 'ExecStop=sleep 5' >{folder}/slow.conf; systemctl daemon-reload""")

@@ -22,6 +22,9 @@ internal sealed class GoalTracker(CommandSession session, string doing, WaitRequ
     /// <summary>Gets whether the user asks for it whatever is in the way.</summary>
     public bool Forces { get; init; }
 
+    /// <summary>Gets whether the command has the option --force.</summary>
+    public bool OffersForce { get; init; } = true;
+
     private TimeProvider Time => session.Terminal.Time;
 
     private string TakeBack => undo.Length > 0 ? $" To take the request back: {undo}" : string.Empty;
@@ -41,10 +44,11 @@ internal sealed class GoalTracker(CommandSession session, string doing, WaitRequ
             return;
         }
 
+        var force = OffersForce ? " With --force the request is taken, and is pending until it can be fulfilled." : "";
         // The last one names the risks that --force would accept, if there are any.
         throw new CommandFailure(
             ExitCodes.Refused, $"{doing} is not possible now; nothing was changed.",
-            "Fix what is named above and repeat. With --force the request is taken, and is pending until it can be fulfilled.",
+            $"Fix what is named above and repeat.{force}",
             [.. WarningLines.Few(obstacles.SkipLast(1)), obstacles[^1]]);
     }
 

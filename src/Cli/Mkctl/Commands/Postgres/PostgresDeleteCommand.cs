@@ -60,18 +60,20 @@ internal sealed class PostgresDeleteCommand : ClusterCommand
 
     private static async Task DisableAsync(CommandSession session, List<string> names, CancellationToken cancellation)
     {
+        var (goal, undo) = (Goal.Of(ResourceTarget.Stopped, names), $"mkctl enable {string.Join(' ', names)}");
+        var doing = $"Stopping {string.Join(", ", names)}";
+        var tracker = new GoalTracker(session, doing, goal, undo) { Waits = true, OffersForce = false };
         var (_, answer) = await ChangeCommand.ApplyAsync(
             session,
             async () =>
             {
                 var resources = await DeclaredObjects.ResourcesAsync(session, names, cancellation);
                 resources.ToList().ForEach(ResourceSwitch.Disable.Set);
+                await tracker.CheckAsync(new GetPlanRequest { Objects = { resources } }, cancellation);
                 return resources;
             },
             cancellation);
-        var (goal, undo) = (Goal.Of(ResourceTarget.Stopped, names), $"mkctl enable {string.Join(' ', names)}");
-        await new GoalTracker(session, $"Stopping {string.Join(", ", names)}", goal, undo) { Waits = true }
-            .FinishAsync(answer.Revision, cancellation);
+        await tracker.FinishAsync(answer.Revision, cancellation);
     }
 
     private static async Task ForgetAsync(CommandSession session, string name, CancellationToken cancellation)

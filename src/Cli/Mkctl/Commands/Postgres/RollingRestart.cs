@@ -96,7 +96,11 @@ internal sealed class RollingRestart(CommandSession session, string name, Cancel
         var move = new MoveRequest { Resource = name, Node = node };
         var before = await session.ReadStatusAsync($"Asking where {name} runs", cancellation);
         var doing = $"Switching {name} over to {node}";
-        var tracker = new GoalTracker(session, doing, Goal.Of(move, before), $"mkctl cancel {name}") { Waits = true };
+        var tracker = new GoalTracker(session, doing, Goal.Of(move, before), $"mkctl cancel {name}")
+        {
+            Waits = true,
+            OffersForce = false,
+        };
         await tracker.CheckAsync(new GetPlanRequest { Moves = { move.Clone() } }, cancellation);
         var answer = await session.CallAsync(
             doing,
