@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microkernel.EndToEnd.Systemd;
 
 namespace Microkernel.EndToEnd.Tests.Documents;
@@ -15,7 +16,8 @@ internal sealed class GuidePage(string name, Func<string, bool>? hasSection = nu
             .Where(block => hasSection is null || hasSection(block.Section)),
     ];
 
-    private readonly HashSet<CommandBlock> _used = [];
+    // Hosts follow a page side by side.
+    private readonly ConcurrentBag<CommandBlock> _used = [];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Text;
 using Grpc.Core;
@@ -18,7 +19,7 @@ public sealed class Workstation : Terminal, IDisposable
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(20);
 
     private readonly Cluster _cluster;
-    private readonly Dictionary<Host, GrpcChannel> _channels = [];
+    private readonly ConcurrentDictionary<Host, GrpcChannel> _channels = [];
 
     internal Workstation(Cluster cluster, Host host)
         : base(host, 2 * cluster.Patience, cluster.Cancellation) => _cluster = cluster;
@@ -41,7 +42,7 @@ public sealed class Workstation : Terminal, IDisposable
         }
         catch (RpcException e)
         {
-            _channels.Remove(node, out var broken);
+            _channels.TryRemove(node, out var broken);
             broken?.Dispose();
             throw new CommandFailedException(new CommandResult($"{node.Name}: GetStatus", 1, "", e.Message));
         }
@@ -76,12 +77,12 @@ public sealed class Workstation : Terminal, IDisposable
     }
 
     private GrpcChannel ChannelTo(Host node) =>
-        _channels.GetValueOrDefault(node) ?? (_channels[node] = GrpcChannel.ForAddress(
-            $"https://{AddressOf(node)}",
+        _channels.GetOrAdd(node, key => GrpcChannel.ForAddress(
+            $"https://{AddressOf(key)}",
             new GrpcChannelOptions
             {
                 HttpHandler =
-                    new SocketsHttpHandler { UseProxy = false, ConnectCallback = (_, token) => DialAsync(node, token) },
+                    new SocketsHttpHandler { UseProxy = false, ConnectCallback = (_, token) => DialAsync(key, token) },
                 DisposeHttpClient = true,
             }));
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microkernel.Driver.V1;
 using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Hosts;
@@ -15,7 +16,7 @@ internal sealed class DrbdHosts : IAsyncDisposable
     private const string Agent = "drbd:resource";
     private static readonly DiskSpec Data = new("DATA", 32);
 
-    private readonly Dictionary<string, MachineDriver> _drivers = [];
+    private readonly ConcurrentDictionary<string, MachineDriver> _drivers = [];
     private readonly Dictionary<string, string> _parameters;
     private readonly TimeSpan _patience;
 
@@ -72,12 +73,7 @@ internal sealed class DrbdHosts : IAsyncDisposable
     /// <summary>Takes up the driver of a machine that has booted, and starts the resource there.</summary>
     public async Task JoinAsync(string node)
     {
-        var driver = await MachineDriver.ActivateAsync(Lab, Lab[node], _patience, Cancellation);
-        lock (_drivers)
-        {
-            _drivers[node] = driver;
-        }
-
+        _drivers[node] = await MachineDriver.ActivateAsync(Lab, Lab[node], _patience, Cancellation);
         await DoAsync(node, ResourceAction.Start);
     }
 
