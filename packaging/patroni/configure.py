@@ -24,6 +24,7 @@ from store import Store, StoreError
 
 LAST_USABLE = Path("/var/lib/microkernel/patroni")
 RUN = Path("/run/patroni")
+GUARD = Path(__file__).with_name("guarded-postgres")
 STORE_TRIES = 10
 
 
@@ -73,6 +74,7 @@ def complete(settings, cluster, folder):
     postgres["connect_address"] = f"{host}:{cluster['port']}"
     version = str(cluster.get("version", ""))
     postgres["bin_dir"] = postgres.get("bin_dir") or programs(Path(postgres["data_dir"]), version)
+    postgres["bin_name"] = {key: str(value) for key, value in (postgres.get("bin_name") or {}).items()}
     accounts = {"superuser": account("postgres", "superuser"), "replication": account("replication", "replication")}
     if cluster.get("existing_data"):
         accounts = {"superuser": {"username": "postgres"}, "rewind": account("patroni_rewind", "superuser"),
@@ -176,6 +178,19 @@ def write(text, path):
     new.replace(path)
 
 
+def guard_postgres(postgres, name, occasion):
+    """Has Patroni run postgres through guarded-postgres. Like its bin_dir, the links last until its next start."""
+    names = postgres["bin_name"]
+    link = RUN / f"{name}.postgres"
+    targets = {link: GUARD, Path(f"{link}.real"): Path(postgres["bin_dir"], names.get("postgres", "postgres"))}
+    RUN.mkdir(exist_ok=True)
+    for path, target in targets.items():
+        if occasion == "start" or not path.is_symlink():
+            path.unlink(missing_ok=True)
+            path.symlink_to(target)
+    names["postgres"] = str(link)
+
+
 def prepare_keys(settings):
     """Patroni also starts without its store, as when the gateway is held after a restore."""
     store = Store(settings)
@@ -207,6 +222,7 @@ def main(name, occasion):
                 require_free(own["api_port"], own["hosts"][settings["name"]])
             prepare_keys(settings)
             require_free(own["port"])
+        guard_postgres(settings["postgresql"], name, occasion)
     except Unusable as mistake:
         sys.exit(f"{folder}/patroni.yml: {mistake}")
     except (Failure, OSError, subprocess.TimeoutExpired) as failure:

@@ -10,6 +10,9 @@ echo manual >/etc/postgresql/17/main/start.conf
 mkdir -p /etc/systemd/system/patroni.service.d
 printf '[Service]\nKillMode=mixed\nTimeoutStopSec=5min\n' >/etc/systemd/system/patroni.service.d/cluster.conf
 systemctl daemon-reload
+# This keeps Patroni from damaging a new copy whose first start has failed; the script says how.
+ln -sf /usr/share/microkernel/patroni/guarded-postgres /etc/patroni/postgres
+ln -sf /usr/lib/postgresql/17/bin/postgres /etc/patroni/postgres.real
 install -m 640 -g postgres /dev/null /etc/patroni/config.yml
 cat >/etc/patroni/config.yml <<END
 scope: main
@@ -43,6 +46,7 @@ postgresql:
   use_unix_socket: true
   use_unix_socket_repl: true
   bin_dir: /usr/lib/postgresql/17/bin
+  bin_name: { postgres: /etc/patroni/postgres }
   data_dir: /var/lib/postgresql/17/patroni
   authentication:
     superuser: { username: postgres, password: "$PASSWORD" }

@@ -10,12 +10,20 @@ from trial import Trial, expect
 REPORT_SECONDS_MAX = 60
 NETWORKS = ["10.20.1", "10.20.2", "10.1.4"]
 EVERYTHING = [f"{network}.{half}/25" for network in NETWORKS for half in (0, 128)]
+# Takes PostgreSQL's port as soon as it is free.
+SQUATTER = """
+import contextlib, signal, socket, time
+while True:
+    with contextlib.suppress(OSError), socket.create_server(("", 5432), family=socket.AF_INET6, dualstack_ipv6=True):
+        signal.pause()
+    time.sleep(0.02)
+"""
 
 
 class PatroniTrial(Trial):
     steps = [*Trial.steps, "drain", "patronictl", "restart_core", "change_password", "break_replication", "patch",
              "mistype_settings", "hang_primary", "cut_replication", "split", "isolate_primary", "isolate_replica",
-             "restore"]
+             "restore", "delay_new_copy"]
     planned = [*Trial.planned, "drain", "patronictl", "restart_core", "change_password", "patch"]
     drain_order = ["demote patroni", "start patroni-ip", "stop patroni-patroni", "stop patroni"]
 
@@ -33,6 +41,20 @@ class PatroniTrial(Trial):
         ends = re.findall(r"(?:(?:demote|stop) patroni(?:-patroni)?|start patroni-ip)(?= succeeded)", self.cluster.run("mkctl events"))
         expect(ends[-len(self.drain_order):] == self.drain_order, f"the drain went {ends}")
         self.cluster.run(f"mkctl unstandby {primary}")
+
+    def delay_new_copy(self, _, replica):
+        """Its first starts fail, because its port is taken. It must not fork from the primary meanwhile."""
+        def logged(words):
+            return replica.run("journalctl --boot -u '*patroni*'").count(words)
+
+        before = logged("could not create any TCP/IP sockets")
+        replica.run("systemd-run --unit squatter python3 -c \"$(cat)\"", SQUATTER)
+        replica.run(f"{self.database.patronictl} reinit --force $(sed -n 's/^scope: //p' {self.database.config}) "
+                    f"{replica}")
+        until("two failed starts", lambda: logged("could not create any TCP/IP sockets") >= before + 2)
+        replica.run("systemctl stop squatter")
+        self.settle()
+        self.switchover(self.database.serving(), replica)
 
     def patronictl(self, _, replica):
         before = self.timeline()
@@ -177,7 +199,7 @@ class PatroniTrial(Trial):
 
 
 class SampleTrial(PatroniTrial):
-    steps = ["switchover", "drain", "cut_primary", "restore"]
+    steps = ["switchover", "drain", "cut_primary", "delay_new_copy", "restore"]
     drain_order = ["stop patroni", "start patroni-ip"]
 
     def restore_store(self):
