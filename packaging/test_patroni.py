@@ -4,11 +4,12 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 sys.path.append(str(Path(__file__).parent / "patroni"))
 
 from decisions import MB, Disk, Streak, has_missed_wal, may_be_replaced, must_drop_slot, newest
-from postgres import rules_in
+from postgres import describe_copy, rules_in
 from recopy import Recopy
 from store import Keys, encode
 
@@ -75,6 +76,22 @@ class FirstStartTests(unittest.TestCase):
         for older, newer in [({}, copy()), (copy(), copy(position=101)), (copy(led=True), copy(timeline=3, position=9)),
                              (copy(position=200), copy(led=True))]:
             self.assertEqual(("n2", "n1"), (newest({"n1": older, "n2": newer}), newest({"n1": newer, "n2": older})))
+
+    def test_crashed_primary_leads_before_a_copy_of_it_that_has_never_started(self):
+        control = """Database system identifier: 7
+Database cluster state: in production
+Latest checkpoint location: 0/5000080
+Latest checkpoint's REDO location: 0/5000028
+Latest checkpoint's TimeLineID: 2
+Minimum recovery ending location: 0/0
+Min recovery ending loc's timeline: 0"""
+        with tempfile.TemporaryDirectory() as folder, mock.patch("postgres.run", return_value=control):
+            data = Path(folder)
+            (data / "global").mkdir()
+            (data / "global/pg_control").touch()
+            primary = describe_copy("", data)
+            (data / "backup_label").write_text("START WAL LOCATION: 0/5000028 (file 000000020000000000000005)\n")
+            self.assertEqual("n2", newest({"n1": describe_copy("", data), "n2": primary}))
 
     def test_no_copy_leads_among_those_of_different_databases(self):
         self.assertIsNone(newest({"n1": copy(), "n2": copy(system="8")}))

@@ -76,7 +76,8 @@ def describe_copy(programs, data):
         "system": control["Database system identifier"],
         "timeline": max(int(control["Latest checkpoint's TimeLineID"]),
                         int(control["Min recovery ending loc's timeline"])),
-        "led": control["Database cluster state"] in OF_A_PRIMARY,
+        # Until its first start, a base backup has the state of its source.
+        "led": control["Database cluster state"] in OF_A_PRIMARY and not begin,
         "position": max(position_of(control["Latest checkpoint location"]),
                         position_of(control["Minimum recovery ending location"])),
         "next": position_of(begin[1] if begin else control["Latest checkpoint's REDO location"]),
