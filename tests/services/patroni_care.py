@@ -340,7 +340,7 @@ class AdoptedTrial(CareTrial):
 
 
 class UpgradedTrial(CareTrial):
-    steps = ["upgrade", "raise_setting", "hang_alone", "long_absence", "stale_copy", "recreate"]
+    steps = ["upgrade", "delay_new_copy", "raise_setting", "hang_alone", "long_absence", "stale_copy", "recreate"]
     planned = [*CareTrial.planned, "upgrade"]
 
     def upgrade(self, primary, _):
