@@ -1,5 +1,6 @@
 """What the keeper and the first start of a database decide."""
 import json
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -8,7 +9,8 @@ from unittest import mock
 
 sys.path.append(str(Path(__file__).parent / "patroni"))
 
-from decisions import MB, Disk, Streak, has_missed_wal, may_be_replaced, must_drop_slot, newest
+from decisions import (MB, Disk, Streak, has_gone_back, has_missed_wal, last_used_timeline, may_be_replaced,
+                       must_drop_slot, newest)
 from postgres import describe_copy, rules_in
 from recopy import Recopy
 from store import Keys, encode
@@ -73,8 +75,8 @@ class RecopyTests(unittest.TestCase):
 
 class FirstStartTests(unittest.TestCase):
     def test_newest_copy_leads(self):
-        for older, newer in [({}, copy()), (copy(), copy(position=101)), (copy(led=True), copy(timeline=3, position=9)),
-                             (copy(position=200), copy(led=True))]:
+        for older, newer in [({}, copy(led=True)), (copy(), copy(position=101)), (copy(position=200), copy(led=True)),
+                             (copy(led=True), copy(timeline=3, position=9))]:
             self.assertEqual(("n2", "n1"), (newest({"n1": older, "n2": newer}), newest({"n1": newer, "n2": older})))
 
     def test_crashed_primary_leads_before_a_copy_of_it_that_has_never_started(self):
@@ -93,6 +95,9 @@ Min recovery ending loc's timeline: 0"""
             (data / "backup_label").write_text("START WAL LOCATION: 0/5000028 (file 000000020000000000000005)\n")
             self.assertEqual("n2", newest({"n1": describe_copy("", data), "n2": primary}))
 
+    def test_copy_of_a_replica_does_not_lead_while_another_is_missing(self):
+        self.assertIsNone(newest({"n1": {}, "n2": copy()}))
+
     def test_no_copy_leads_among_those_of_different_databases(self):
         self.assertIsNone(newest({"n1": copy(), "n2": copy(system="8")}))
 
@@ -103,6 +108,33 @@ Min recovery ending loc's timeline: 0"""
                             'host "a  #b",c all \\\n ::1/128 ldap ldapprefix="cn= x"\n')
             self.assertEqual(["local all all peer", 'host "a  #b",c all ::1/128 ldap ldapprefix="cn= x"'],
                              rules_in(path))
+
+
+class LastStopTests(unittest.TestCase):
+    def test_only_an_earlier_state_of_the_same_database_has_gone_back(self):
+        for expected, now in [(True, copy(position=99)), (True, copy(timeline=1, position=200)), (False, copy()),
+                              (False, copy(timeline=3, position=9)), (False, copy(position=9, system="8"))]:
+            self.assertEqual(expected, has_gone_back(now, copy()), now)
+
+
+class TimelineTests(unittest.TestCase):
+    def test_timelines_of_other_copies_count_as_used(self):
+        for expected, changed in [
+                (2, {}), (2, {"timeline": copy(1)}), (4, {"timeline": copy(4)}), (2, {"timeline": copy(4, system="8")}),
+                (4, {"history": [[1, 50, "promoted"], [3, 70, "promoted"]]}), (2, {"copies/n2": {}}),
+                (102, {"copies/n2": copy()}), (3, {"copies/n2": copy(), "timeline": copy(3)})]:
+            self.assertEqual(expected, last_used_timeline("n2", copy(), keys(**changed)), changed)
+
+    def test_empty_history_files_are_removed_before_a_start_unless_a_timeline_follows_them(self):
+        with tempfile.TemporaryDirectory() as folder:
+            wal, link = Path(folder, "pg_wal"), Path(folder, "postgres")
+            wal.mkdir()
+            for number, text in (8, ""), (9, "1 0/0"), (10, ""), (11, ""):
+                (wal / f"{number:08X}.history").write_text(text)
+            link.symlink_to(Path(__file__).resolve().parent / "patroni/guarded-postgres")
+            Path(f"{link}.real").symlink_to("/bin/true")
+            subprocess.run([link, "-D", folder, "--config-file=postgresql.conf"], check=True)
+            self.assertEqual(["00000008", "00000009"], sorted(path.stem for path in wal.iterdir()))
 
 
 class StreakTests(unittest.TestCase):

@@ -19,12 +19,14 @@ import yaml
 import access_rules
 import adoption
 import first_start
+import last_stop
 from postgres import VERSIONS, Failure, installed_versions, missing_packages, version_of
 from store import Store, StoreError
 
 LAST_USABLE = Path("/var/lib/microkernel/patroni")
 RUN = Path("/run/patroni")
 GUARD = Path(__file__).with_name("guarded-postgres")
+NEW_TIMELINE = Path(__file__).with_name("new_timeline.py")
 STORE_TRIES = 10
 
 
@@ -81,6 +83,7 @@ def complete(settings, cluster, folder):
                     "replication": account("patroni_replication", "replication")}
     for key, credentials in accounts.items():
         postgres.setdefault("authentication", {}).setdefault(key, {}).update(credentials)
+    postgres["pre_promote"] = f"python3 -BEs {NEW_TIMELINE} {RUN / folder.name}.yml {postgres.get('pre_promote') or ''}"
     if cluster.get("tls"):
         pem = str(RUN / f"{folder.name}.pem")
         postgres["parameters"] = {"ssl": "on", "ssl_cert_file": pem, "ssl_key_file": pem,
@@ -196,6 +199,7 @@ def prepare_keys(settings):
     store = Store(settings)
     for _ in range(STORE_TRIES):
         try:
+            last_stop.check(settings, store)
             if first_start.prepare(settings, store):
                 return
         except StoreError as error:

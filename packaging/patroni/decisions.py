@@ -2,6 +2,8 @@
 from dataclasses import dataclass
 
 MB = 1 << 20
+# Each promotion begins a timeline. This is more than a primary goes through while its replica is away.
+UNSEEN_TIMELINES_MAX = 100
 
 
 @dataclass(frozen=True)
@@ -56,12 +58,30 @@ def has_missed_wal(copy, primary):
 
 
 def newest(copies):
-    """Returns the node whose copy has everything; None if there is no copy, or if they are of different databases."""
+    """Returns the node whose copy has everything; None if the copies do not tell, or are of different databases."""
     present = {node: copy for node, copy in copies.items() if copy}
     if len({copy["system"] for copy in present.values()}) != 1:
         return None
     # A primary that has crashed has written more than its last checkpoint shows.
-    return max(sorted(present), key=lambda node: [present[node][fact] for fact in ("timeline", "led", "position")])
+    best = max(sorted(present), key=lambda node: [present[node][fact] for fact in ("timeline", "led", "position")])
+    # If it is a replica's, the primary's copy may be the one that is missing.
+    return best if present[best]["led"] or len(present) == len(copies) else None
+
+
+def has_gone_back(copy, earlier):
+    """Whether a data directory holds an older state of the same database than it did earlier."""
+    return (copy["system"] == earlier.get("system")
+            and (copy["timeline"], copy["position"]) < (earlier["timeline"], earlier["position"]))
+
+
+def last_used_timeline(node, copy, keys):
+    """The highest timeline that any copy of this database may have begun."""
+    reserved = keys.read("timeline")
+    known = max([copy["timeline"], *(line[0] + 1 for line in keys.read("history", list))])
+    if reserved.get("system") == copy["system"]:
+        return max(known, reserved["timeline"])
+    # Its announcement is left if it was chosen without a comparison, so nothing is known of the others.
+    return known + UNSEEN_TIMELINES_MAX if keys.read(f"copies/{node}") else known
 
 
 class Streak:

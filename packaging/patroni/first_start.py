@@ -3,7 +3,7 @@ from pathlib import Path
 
 import adoption
 from decisions import newest
-from postgres import Failure, describe_copy
+from postgres import Failure, describe_copy, version_of
 from store import UNDECIDED
 
 
@@ -27,7 +27,11 @@ def prepare(settings, store):
         adoption.adopt(settings)
         return elect(node, store, store.read())
 
-    copy = describe_copy(postgres["bin_dir"], Path(postgres["data_dir"]))
+    data = Path(postgres["data_dir"])
+    copy = describe_copy(postgres["bin_dir"], data)
+    # A base backup writes its label first and pg_control last.
+    if not copy and version_of(data) and not (data / "backup_label").exists():
+        raise Failure(f"{data} lacks global/pg_control, and may be the newest copy: repair it, or rename it")
     changes = [store.put(f"copies/{node}", copy or {})]
     if copy or own.get("existing_data"):
         changes.append(store.put("leader", UNDECIDED))

@@ -29,12 +29,12 @@ class Keys:
     def text(self, name):
         return decode(self.pairs.get(name, {}).get("value", ""))
 
-    def read(self, name):
+    def read(self, name, kind=dict):
         try:
             value = json.loads(self.text(name))
         except ValueError:
-            return {}
-        return value if isinstance(value, dict) else {}
+            return kind()
+        return value if isinstance(value, kind) else kind()
 
     def lease(self, name):
         return int(self.pairs.get(name, {}).get("lease", 0))

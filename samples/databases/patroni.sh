@@ -47,6 +47,8 @@ postgresql:
   use_unix_socket_repl: true
   bin_dir: /usr/lib/postgresql/17/bin
   bin_name: { postgres: /etc/patroni/postgres }
+  # It keeps a stale copy that you promote from taking the timeline of the primary that it replaces.
+  pre_promote: python3 -BEs /usr/share/microkernel/patroni/new_timeline.py /etc/patroni/config.yml
   data_dir: /var/lib/postgresql/17/patroni
   authentication:
     superuser: { username: postgres, password: "$PASSWORD" }

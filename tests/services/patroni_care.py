@@ -21,9 +21,10 @@ def blocks(heading):
 
 class CareTrial(PatroniTrial):
     steps = [*PatroniTrial.steps, "check_tls", "hang_alone", "hang_patroni_alone", "mistype_rule", "raise_setting",
-             "lower_setting", "restart_paused", "long_absence", "stale_copy", "accept_loss", "recreate",
-             "recreate_with_stale_copy", "cut_replica_in_copy", "cut_primary_in_copy", "reinstall", "point_in_time",
-             "major_upgrade"]
+             "lower_setting", "restart_paused", "long_absence", "stale_copy", "accept_loss", "give_up_timeline",
+             "put_back_older_copy", "recreate", "recreate_with_stale_copy", "recreate_with_damaged_copy",
+             "recreate_with_missing_copy", "give_up_timeline_after_recreation", "cut_replica_in_copy",
+             "cut_primary_in_copy", "reinstall", "point_in_time", "major_upgrade"]
     planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "recreate"]
 
     def check_tls(self, primary, _):
@@ -112,6 +113,71 @@ class CareTrial(PatroniTrial):
         self.lost |= given_up
         self.bring_back(primary)
 
+    def give_up_timeline(self, former, successor):
+        """The stale copy has never heard of its successor's timeline, and must not begin one of the same number."""
+        self.leave_successor_alone(former, successor)
+        self.cut_unnoticed(successor)
+        self.cluster.run(f"mkctl unstandby {former}")
+        self.lead_despite_loss(former, successor)
+
+    def give_up_timeline_after_recreation(self, former, successor):
+        """Nor do the database's keys know of that timeline."""
+        self.leave_successor_alone(former, successor)
+        self.delete()
+        self.cluster.run(f"mkctl unstandby {former}; mkctl standby {successor}")
+        self.declare_again()
+        self.lead_despite_loss(former, successor)
+
+    def leave_successor_alone(self, former, successor):
+        self.cluster.run(f"mkctl standby {former} --wait")
+        self.await_writes()
+        expect(self.database.holders() == [successor], "there was no switchover")
+
+    def cut_unnoticed(self, host):
+        self.boot_ends[host].append("power cut")
+        host.power("off")
+        until("its fencing", lambda: f"{host} is offline" in self.status_text(), pause=3)
+
+    def lead_despite_loss(self, stale, other):
+        self.await_status("accept-loss")
+        until("the promotion", lambda: stale.succeeds(f"mkctl postgres accept-loss patroni {stale}"), pause=3)
+        self.await_writes()
+        self.lost |= self.missing()
+        self.bring_back(other)
+        self.settle()
+        self.switchover(stale, other)
+
+    def put_back_older_copy(self, primary, replica):
+        """Patroni counts on the synchronous replica, whose data is replaced while the database is stopped."""
+        data = f"{self.database.home}/patroni"
+        self.cluster.run("mkctl disable patroni-patroni --wait")
+        each(self.hosts, lambda host: host.run(f"cp -a {data} {data}.older"))
+        self.cluster.run("mkctl enable patroni-patroni")
+        self.settle()
+        primary = self.database.serving()
+        replica, = set(self.hosts) - {primary}
+        self.cluster.run(f"mkctl disable patroni-patroni --wait; mkctl standby {primary}")
+        replica.run(f"rm -r {data}; mv {data}.older {data}")
+        primary.run(f"rm -r {data}.older")
+        self.cluster.run("mkctl enable patroni-patroni")
+        self.await_refusal(replica, "older than")
+        self.cluster.run(f"mkctl unstandby {primary}")
+        self.await_writes()
+        self.cluster.run("mkctl cleanup patroni-patroni")
+
+    def await_refusal(self, stale, words):
+        """For a failed start, the status refers to the journal."""
+        def reports():
+            journals = each(self.hosts, lambda host: host.run("journalctl --lines 100 -u 'microkernel-patroni@*'"))
+            return " ".join(self.status_text().split() + journals)
+
+        until(f"'{words}' to be reported", lambda: self.leads(stale) or words in reports(), pause=3)
+        expect(not self.leads(stale), "the stale copy leads")
+        print(self.status_text(), flush=True)
+
+    def leads(self, host):
+        return host.succeeds(f"{self.database.psql} -c 'select pg_is_in_recovery()' | grep f")
+
     def leave_stale_copy(self, primary, replica):
         """The replica is in service again, but has not reached the primary before that loses its power."""
         self.cluster.run(f"mkctl standby {replica} --wait")
@@ -173,10 +239,28 @@ class CareTrial(PatroniTrial):
         self.delete()
         self.cluster.run(f"mkctl unstandby {replica}; mkctl standby {primary}")
         self.declare_again()
-        self.await_status("compare theirs")
-        leads = f"{self.database.psql} -c 'select pg_is_in_recovery()' | grep f"
-        expect(not replica.succeeds(leads), "the stale copy leads")
+        self.await_refusal(replica, "compare theirs")
         self.cluster.run(f"mkctl unstandby {primary}")
+
+    def recreate_with_damaged_copy(self, primary, replica):
+        self.recreate_without(primary, replica, "patroni/global/pg_control", "lacks global/pg_control")
+        self.cluster.run("mkctl cleanup patroni-patroni")
+
+    def recreate_with_missing_copy(self, primary, replica):
+        self.recreate_without(primary, replica, "patroni", f"{primary} has no data")
+        self.cluster.run("mkctl restart patroni-patroni")
+
+    def recreate_without(self, primary, replica, part, refusal):
+        """That part of the newest copy is away at first, and the stale copy must not lead meanwhile."""
+        home = self.database.home
+        self.cluster.run(f"mkctl standby {replica} --wait")
+        self.await_writes()
+        self.delete()
+        self.cluster.run(f"mkctl unstandby {replica}")
+        primary.run(f"mv {home}/{part} {home}/away")
+        self.declare_again()
+        self.await_refusal(replica, refusal)
+        primary.run(f"mv -T {home}/away {home}/{part}")
 
     def promotions(self):
         events = self.cluster.run("mkctl events --limit 500")

@@ -149,6 +149,31 @@ public sealed class MemberWatchTests
         Assert.Null(DatabaseCommands.AgainstLoss(new(_keys), "n2"));
     }
 
+    [Theory]
+    [InlineData("""{"state":"start failed"}""", "start failed")]
+    [InlineData("""{"state":"stopped","role":"uninitialized"}""", "empty or missing")]
+    public void LastPrimary_ThatCannotStart_IsToBeRepairedAndNotCalledStale(string member, string reason)
+    {
+        _keys.Remove("leader");
+        _keys["sync"] = """{"leader":"n1"}""";
+        _keys["members/n1"] = member;
+        After(0);
+
+        Assert.Contains(reason, MemberVerdict.Of(new(_keys), "n1", null).Flaw, StringComparison.Ordinal);
+        Assert.Matches("^Repair PostgreSQL on n1.*accept-loss pg n2", After(20)!.Problem?.Remedy);
+    }
+
+    [Fact]
+    public void Comparison_ThatFindsOnlyAReplicasCopy_NamesTheHostWithoutData()
+    {
+        _keys["leader"] = PatroniKeys.Undecided;
+        _keys["copies/n1"] = "{}";
+        _keys["copies/n2"] = """{"system":"8","led":false}""";
+        After(0);
+
+        Assert.Matches("^Put the data of n1 back.*accept-loss pg n2", After(20)!.Problem?.Remedy);
+    }
+
     [Fact]
     public void SynchronousReplica_WithoutAPrimary_IsNotStale()
     {

@@ -55,10 +55,14 @@ internal sealed class MemberProblems(string resource, string node)
             return $"Rename the wrong data directory on its host, and run: mkctl restart {resource}-patroni";
         }
 
-        var back = keys.CompleteCopies is [var last, ..]
-            ? $"Bring {last} back, which loses nothing (if it is off: mkctl node power-on {last};"
-                + $" in standby: mkctl unstandby {last})."
-            : "Bring the other hosts back, which loses nothing.";
+        var back = (keys.HostWithoutData, keys.CompleteCopies) switch
+        {
+            ({ } empty, _) => $"Put the data of {empty} back, and run: mkctl restart {resource}-patroni.",
+            (_, [var last, ..]) when keys.Has(last) => $"Repair PostgreSQL on {last}, which loses nothing.",
+            (_, [var last, ..]) => $"Bring {last} back, which loses nothing (if it is off: mkctl node power-on {last};"
+                + $" in standby: mkctl unstandby {last}).",
+            _ => "Bring the other hosts back, which loses nothing.",
+        };
         return $"{back} Or give up the writes that {node} lacks: mkctl postgres accept-loss {resource} {node}";
     }
 }

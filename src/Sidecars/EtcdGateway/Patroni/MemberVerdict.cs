@@ -35,6 +35,11 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
             return new(leads ? "primary, disk full" : "disk full", flaw) { Code = DiskCode };
         }
 
+        if (keys.Leader is null && keys.IsEmpty(member))
+        {
+            return new("no data", "its data directory is empty or missing, and there is no primary to copy");
+        }
+
         if (keys.Leader is null && OfStaleCopy(keys, member) is { } stale)
         {
             return stale;
@@ -60,7 +65,7 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
             : OfReplica(keys, member, lagBytes);
     }
 
-    /// <summary>Returns null if Patroni can still elect a primary by itself.</summary>
+    /// <summary>Returns null if its copy is complete, or Patroni can still elect a primary by itself.</summary>
     private static MemberVerdict? OfStaleCopy(PatroniKeys keys, string member)
     {
         if (keys.CopiesAreUnrelated)
@@ -70,13 +75,18 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
 
         if (keys.IsUndecided)
         {
-            var flaw = "its copy may be stale, and Patroni has to start on all hosts so that they can compare theirs";
+            var flaw = keys.HostWithoutData is { } empty
+                ? $"its copy is a replica's and may be stale, and {empty} has no data"
+                : "its copy may be stale, and Patroni has to start on all hosts so that they can compare theirs";
             return new("comparing the copies", flaw) { Code = StaleCode };
         }
 
         var missed = keys.MissedBytesOf(member);
         var complete = keys.CompleteCopies;
-        if (!(complete.Length > 0 ? !complete.Any(keys.MayServe) : missed > keys.LagBytesMax))
+        var isStale = complete.Length > 0
+            ? !complete.Any(keys.MayServe) && !complete.Contains(member, StringComparer.OrdinalIgnoreCase)
+            : missed > keys.LagBytesMax;
+        if (!isStale)
         {
             return null;
         }

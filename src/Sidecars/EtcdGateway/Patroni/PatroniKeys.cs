@@ -24,9 +24,13 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     public bool IsUndecided => values.GetValueOrDefault("leader") == Undecided;
 
     /// <summary>Whether the hosts have announced copies of different databases, of which none is the newest.</summary>
-    public bool CopiesAreUnrelated => IsUndecided && values.Keys
-        .Where(key => key.StartsWith(Copies, StringComparison.Ordinal)).Select(key => Read(key, "system"))
-        .Where(system => system.Length > 0).Distinct().Count() > 1;
+    public bool CopiesAreUnrelated => Announced
+        .Select(host => Read(Copies + host, "system")).Where(system => system.Length > 0).Distinct().Count() > 1;
+
+    /// <summary>A host without data that may have been the primary because no other copy has led.</summary>
+    public string? HostWithoutData => Announced.Any(host => IsOn(Read(Copies + host, "led")))
+        ? null
+        : Announced.Where(host => Read(Copies + host, "system").Length == 0).Select(Printable).FirstOrDefault();
 
     public string? Leader => IsUndecided ? null : values.GetValueOrDefault("leader");
 
@@ -65,11 +69,18 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
         ? Read("sync", "sync_standby").Split(',', StringSplitOptions.RemoveEmptyEntries)
         : [];
 
+    /// <summary>The hosts that have described their copies for a comparison that is still open.</summary>
+    private IEnumerable<string> Announced => values.Keys
+        .Where(key => IsUndecided && key.StartsWith(Copies, StringComparison.Ordinal))
+        .Select(key => key[Copies.Length..]);
+
     public bool Has(string member) => values.ContainsKey(Members + member);
 
     /// <summary>Whether it is there with its data, and nothing is known to keep its PostgreSQL from starting.</summary>
-    public bool MayServe(string member) => Has(member) && Read(Members + member, "role") != "uninitialized"
-        && StateOf(member) != "start failed" && DiskOf(member) != "full";
+    public bool MayServe(string member) =>
+        Has(member) && !IsEmpty(member) && StateOf(member) != "start failed" && DiskOf(member) != "full";
+
+    public bool IsEmpty(string member) => Read(Members + member, "role") == "uninitialized";
 
     /// <summary>The state of its PostgreSQL, such as "running" or "creating replica".</summary>
     public string StateOf(string member) => Printable(Read(Members + member, "state"));
