@@ -78,6 +78,14 @@ test("fencing the node that the quorum needs: the question says so", () => {
   });
 });
 
+test("hosts that probe a new resource count as online", () => {
+  const world = office();
+  for (const host of world.status.nodes.filter(({ witness }) => !witness)) host.state = NodeState.JOINING;
+  return visit(world, async (page) => {
+    await page.getByText("3 of 3 online").waitFor();
+  });
+});
+
 const at = Date.now() - 1_800_000;
 
 for (const [name, incident, tone] of [

@@ -2,12 +2,13 @@
 import { timestampMs } from "@bufbuild/protobuf/wkt";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { batch, signal } from "@preact/signals";
-import type {
-  GetStatusResponse,
-  NodeStatus,
-  ResourceStatus,
-  StatusNames,
-  WatchStatusResponse,
+import {
+  NodeState,
+  type GetStatusResponse,
+  type NodeStatus,
+  type ResourceStatus,
+  type StatusNames,
+  type WatchStatusResponse,
 } from "../../generated/microkernel/v1/status_pb.js";
 import { naturally } from "../components/words";
 import { cluster, patient } from "./clients";
@@ -24,6 +25,13 @@ export const head = signal<GetStatusResponse>();
 export const nodes = signal<readonly NodeStatus[]>([]);
 /** By group or name; members of a group in the order of their start. */
 export const resources = signal<readonly ResourceStatus[]>([]);
+
+/** Tells whether a node is heard. */
+export const isPresent = ({ state }: NodeStatus) => state === NodeState.ONLINE || state === NodeState.JOINING;
+
+/** Tells whether a node has joined. Its state is "joining" again whenever it probes a new resource. */
+export const isOnline = ({ state, verdict }: NodeStatus) =>
+  state === NodeState.ONLINE || (state === NodeState.JOINING && verdict?.transient === false);
 
 /** When the node answered last, since it does not answer; undefined while it does. */
 export const lostSince = signal<Date>();

@@ -1,13 +1,13 @@
 // Which agents there are, and what they take: as the drivers of the cluster's nodes say.
 import { useEffect, useState } from "preact/hooks";
 import type { AgentInfo } from "../../generated/microkernel/v1/agent_pb.js";
-import { DriverState, NodeState, type NodeStatus } from "../../generated/microkernel/v1/status_pb.js";
+import { DriverState, type NodeStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { nodeDrivers } from "../api/clients";
 import { pause } from "../api/connection";
-import { nodes } from "../api/status";
+import { isOnline, nodes } from "../api/status";
 import { useAnswer, type Answer } from "../api/useAnswer";
 
-const hosts = () => nodes.value.filter((node) => node.state === NodeState.ONLINE && !node.witness);
+const hosts = () => nodes.value.filter((node) => isOnline(node) && !node.witness);
 
 const isActing = (node: NodeStatus, name: string) =>
   node.drivers.some((driver) => driver.name === name && driver.state === DriverState.ACTIVE);

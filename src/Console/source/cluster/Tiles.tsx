@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { Availability, type Verdict } from "../../generated/microkernel/v1/health_pb.js";
 import { NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { declared, specOf } from "../api/objects";
-import { head, lostSince, nodes, resources } from "../api/status";
+import { head, isOnline, lostSince, nodes, resources } from "../api/status";
 import { to } from "../app/route";
 import { unfenced } from "../fencing/devices";
 import { Ago } from "../components/Ago";
@@ -74,7 +74,7 @@ const remarksOn = (all: Judged, noun: string) =>
 
 function Nodes() {
   const all = nodes.value;
-  const online = all.filter(({ state }) => state === NodeState.ONLINE).length;
+  const online = all.filter(isOnline).length;
   const tone = all.some(({ state }) => state === NodeState.UNCLEAN) ? "bad" : toneOf(all);
   return (
     <Tile title="Nodes" page="nodes" tone={tone} value={`${online} of ${all.length} online`}>

@@ -1,9 +1,8 @@
 import { NodeDriverService } from "../../generated/microkernel/v1/node_driver_service_pb.js";
-import { NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { nodeDrivers } from "../api/clients";
 import { wordsFor } from "../api/failures";
 import { allOf, type Spec } from "../api/objects";
-import { head, nodes } from "../api/status";
+import { head, isOnline, nodes } from "../api/status";
 import { to } from "../app/route";
 import { PageHeading, Panel } from "../components/Page";
 import type { Action } from "../components/question";
@@ -21,7 +20,7 @@ const sendTest = (alerts: readonly string[]): Action => ({
   needs: NodeDriverService.method.testAlert,
   question: { title: `Send a test message to ${alerts.join(", ")}?`, text: ["Each node that is online sends one."] },
   run: async () => {
-    const online = nodes.value.filter(({ state }) => state === NodeState.ONLINE);
+    const online = nodes.value.filter(isOnline);
     const failures = await Promise.all(
       alerts.flatMap((alert) =>
         online.map(async ({ name: node }) => {

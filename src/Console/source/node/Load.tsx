@@ -1,9 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import type { GetHostLoadResponse } from "../../generated/microkernel/v1/node_driver_service_pb.js";
-import { NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { nodeDrivers } from "../api/clients";
 import { repeat } from "../api/connection";
-import { lostSince, nodes } from "../api/status";
+import { isPresent, lostSince, nodes } from "../api/status";
 
 /** The kernel works its load average out that often. */
 const lookMs = 5_000;
@@ -17,8 +16,7 @@ const highShare = 0.9;
 /** Reads the load and the memory of a node as long as the page is seen; undefined while they are not known. */
 function useLoad(node: string): GetHostLoadResponse | undefined {
   const [load, setLoad] = useState<GetHostLoadResponse>();
-  const isUp =
-    !lostSince.value && nodes.value.some(({ name, state }) => name === node && [NodeState.ONLINE, NodeState.JOINING].includes(state));
+  const isUp = !lostSince.value && nodes.value.some((one) => one.name === node && isPresent(one));
   useEffect(() => {
     if (!isUp) return;
     const end = new AbortController();

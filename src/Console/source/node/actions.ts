@@ -5,7 +5,7 @@ import { NodeState, type NodeStatus } from "../../generated/microkernel/v1/statu
 import { setting } from "../api/change";
 import { identity, operations, patient } from "../api/clients";
 import { allOf } from "../api/objects";
-import { head, isChangeable, nodes, resources } from "../api/status";
+import { head, isChangeable, isPresent, nodes, resources } from "../api/status";
 import { go, to } from "../app/route";
 import { changing, edit, label } from "../configuration/actions";
 import type { Action, Offer } from "../components/question";
@@ -23,9 +23,7 @@ export const runsOn = (node: string) => resources.value.filter((one) => one.node
 /** Says so where too few votes would be left without some nodes. One of two continues alone. */
 function quorumDangers(gone: readonly string[]): string[] {
   const { voters = 0, quorum = 0 } = head.value ?? {};
-  const left = nodes.value.filter(
-    ({ name, state }) => !gone.includes(name) && [NodeState.ONLINE, NodeState.JOINING].includes(state),
-  ).length;
+  const left = nodes.value.filter((node) => !gone.includes(node.name) && isPresent(node)).length;
   return voters > 2 && left < quorum
     ? [
         `Without ${some(gone, "node")} only ${left} of ${voters} nodes ${left === 1 ? "is" : "are"} online, and a quorum needs ${quorum}. Without a quorum nothing is started, and running resources are stopped.`,
@@ -178,7 +176,6 @@ export function removeNode(node: string): Action {
 
 /** Returns what can be done with nodes as they are now; what cannot be taken back is done with one at a time. */
 export function nodeOffers(all: readonly NodeStatus[]): Offer[] {
-  const isUp = ({ state }: NodeStatus) => state === NodeState.ONLINE || state === NodeState.JOINING;
   const of = (applies: (node: NodeStatus) => boolean, offer: (names: readonly string[]) => Offer) => {
     const names = all.filter((node) => !node.witness && applies(node)).map(({ name }) => name);
     return names.length > 0 ? [offer(names)] : [];
@@ -186,17 +183,17 @@ export function nodeOffers(all: readonly NodeStatus[]): Offer[] {
   const ofOnly = (applies: (node: NodeStatus) => boolean, offer: (name: string) => Offer) =>
     all.length === 1 && applies(all[0]!) ? [offer(all[0]!.name)] : [];
   const isInDoubt = ({ state, witness }: NodeStatus) => !witness && (state === NodeState.UNCLEAN || state === NodeState.UNKNOWN);
-  const power = ofOnly((node) => !node.witness && !node.fencing && !isUp(node), powerOn);
+  const power = ofOnly((node) => !node.witness && !node.fencing && !isPresent(node), powerOn);
   if (!isChangeable()) return power;
   return [
     ...ofOnly(isInDoubt, fence),
     ...ofOnly(isInDoubt, confirmOff),
     ...ofOnly(({ state, mayPowerOff }) => state === NodeState.OFFLINE && mayPowerOff, rejoin),
     ...power,
-    ...of((node) => !node.standby && isUp(node), standby),
+    ...of((node) => !node.standby && isPresent(node), standby),
     ...of((node) => node.standby, unstandby),
     ...of(
-      (node) => !node.maintenance && isUp(node),
+      (node) => !node.maintenance && isPresent(node),
       (names) => maintenance(names, true),
     ),
     ...of(
@@ -207,12 +204,12 @@ export function nodeOffers(all: readonly NodeStatus[]): Offer[] {
       () => true,
       (name) => edit(`Node/${name}`),
     ),
-    ...ofOnly((node) => !node.witness && isUp(node), fence),
+    ...ofOnly((node) => !node.witness && isPresent(node), fence),
     ...ofOnly(
-      (node) => !node.witness && isUp(node),
+      (node) => !node.witness && isPresent(node),
       (name) => ({ label: "What if it were lost?", address: to("what-if", "lost", name) }),
     ),
-    ...ofOnly((node) => !node.witness && isUp(node), leave),
+    ...ofOnly((node) => !node.witness && isPresent(node), leave),
     label(titlesOf(all.map(({ name }) => name))),
     ...ofOnly(({ state }) => state !== NodeState.UNCLEAN, removeNode),
   ];

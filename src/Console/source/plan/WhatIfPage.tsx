@@ -1,6 +1,5 @@
-import { NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { operations } from "../api/clients";
-import { nodes, resources } from "../api/status";
+import { isOnline, nodes, resources } from "../api/status";
 import { useAnswer } from "../api/useAnswer";
 import { go, route, to } from "../app/route";
 import { fence, standby } from "../node/actions";
@@ -25,7 +24,7 @@ const whats: [What, string][] = [
 export function WhatIfPage() {
   const [, asked = "lost", name = "", target = ""] = route.value;
   const what = asked as What;
-  const hosts = nodes.value.filter((node) => !node.witness && node.state === NodeState.ONLINE).map((node) => node.name);
+  const hosts = nodes.value.filter((node) => !node.witness && isOnline(node)).map((node) => node.name);
   const wholes = [...new Set(resources.value.filter((one) => one.nodes.length > 0).map((one) => one.group || one.name))];
   const subject = name || (what === "moved" ? wholes[0] : hosts[0]) || "";
   const answer = useAnswer(subject && `${what} ${subject} ${target}`, (call) =>

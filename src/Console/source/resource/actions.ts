@@ -2,11 +2,10 @@
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { TargetRole } from "../../generated/microkernel/v1/resource_pb.js";
-import { NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { setting } from "../api/change";
 import { objects, operations } from "../api/clients";
 import { specOf } from "../api/objects";
-import { isChangeable, nodes } from "../api/status";
+import { isChangeable, isOnline, nodes } from "../api/status";
 import { go, to } from "../app/route";
 import { changing, edit, label, stopping } from "../configuration/actions";
 import { remove } from "../configuration/remove";
@@ -86,8 +85,7 @@ export function move(wholes: readonly Whole[]): Action {
   const isRole = membersOf(wholes).every(({ cloned }) => cloned);
   const nodesOf = (whole: Whole) => (whole.members[0]?.cloned ? promotedOn(whole) : placesOf(whole));
   const others = nodes.value.filter(
-    ({ name, witness, standby, state }) =>
-      !witness && !standby && state === NodeState.ONLINE && !wholes.every((whole) => nodesOf(whole).includes(name)),
+    (node) => !node.witness && !node.standby && isOnline(node) && !wholes.every((whole) => nodesOf(whole).includes(node.name)),
   );
   const here = [...new Set(wholes.flatMap(nodesOf))].join(", ");
   const moves = (node: string) => wholes.filter((whole) => !nodesOf(whole).includes(node)).map(({ name }) => ({ resource: name, node }));
