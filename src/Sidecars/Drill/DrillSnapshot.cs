@@ -39,7 +39,7 @@ internal sealed record DrillSnapshot(
 
     /// <summary>The nodes that can be lost, and those that are left then.</summary>
     public IReadOnlyList<NodeStatus> Online { get; } =
-        [.. Status.Nodes.Where(node => node.State is NodeState.Online or NodeState.Joining)];
+        [.. Status.Nodes.Where(node => node.IsPresent())];
 
     /// <summary>
     /// The online nodes that may come to fence. In a large cluster those are the voters, as only they lead; each node

@@ -53,9 +53,9 @@ internal static class Quarantine
         return next;
     }
 
-    /// <summary>Whether a node is online, and every other one that could run resources was lost.</summary>
+    /// <summary>Whether a node runs, and every other one that could run resources was lost.</summary>
     public static bool IsLastHost(string node, GetStatusResponse status) => status.Nodes.Where(one => !one.Witness)
-        .All(one => one.State == (one.Name == node ? NodeState.Online : NodeState.Offline));
+        .All(one => one.Name == node ? one.IsPresent() : one.State == NodeState.Offline);
 
     private static string Text(DateTimeOffset time) => time.UtcDateTime.ToString("O", CultureInfo.InvariantCulture);
 }

@@ -123,6 +123,21 @@ public sealed class VerdictTests
         Assert.Equal("MK-MAINTENANCE", Assert.Single(Fault.Among(status.Problems)).Cause.Code);
     });
 
+    [Fact]
+    public void Hosts_ThatProbeANewResource_StillCountAsOnline() => Play(stage =>
+    {
+        stage.Then(Plain).Do(() => stage.Bench.Milliseconds = _ => 5000)
+            .Apply("Resource other = targetRole: Stopped").Wait(2);
+        var status = Script.Status(stage.Script.Leader);
+        using var nagios = new StringWriter();
+
+        NagiosReport.Write(nagios, status);
+
+        Assert.All(status.Nodes, node => Assert.Equal(NodeState.Joining, node.State));
+        Assert.Contains("nodes_online=3;", $"{nagios}", StringComparison.Ordinal);
+        Assert.Equal("3 nodes are probing new resources", status.Health.Headline);
+    });
+
     [Theory]
     [InlineData("40 copying the image", "MK-IN-TRANSITION")]
     [InlineData("", "MK-RESOURCE-DOWN")]

@@ -46,6 +46,17 @@ public sealed class QuarantineTests
     public void Change_OfTheLastHost_EndsItsQuarantine() =>
         Assert.False(Quarantine.Change(Change(_node, 30, 20, 10)!, [], 3, Now, isLastHost: true)?.Node.Standby);
 
+    [Theory]
+    [InlineData(NodeState.Online, NodeState.Offline, true)]
+    [InlineData(NodeState.Joining, NodeState.Offline, true)]
+    [InlineData(NodeState.Offline, NodeState.Offline, false)]
+    [InlineData(NodeState.Online, NodeState.Joining, false)]
+    public void IsLastHost_WhenItAloneRuns_EvenWhileItProbes(NodeState own, NodeState other, bool isLast) =>
+        Assert.Equal(isLast, Quarantine.IsLastHost("a", new GetStatusResponse
+        {
+            Nodes = { new NodeStatus { Name = "a", State = own }, new NodeStatus { Name = "b", State = other } },
+        }));
+
     private static Object? Change(Object node, params int[] minutes) =>
         Quarantine.Change(node, minutes.Select(Fencing), 3, Now);
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Xml.Linq;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Import.Export;
@@ -27,7 +28,7 @@ internal static class StateExport
             r => r.Instances.Select(i => (Id: ExportScope.IdOf(r.Name), Instance: i)))
             .ToLookup(i => (i.Id, i.Instance.Node), i => i.Instance);
         var devicesAt = NodesExport.Members(scope).Select(m => m.Node.Metadata.Name)
-            .FirstOrDefault(n => nodes.GetValueOrDefault(n)?.State == NodeState.Online);
+            .FirstOrDefault(n => nodes.GetValueOrDefault(n)?.IsOnline() == true);
         foreach (var (member, id) in NodesExport.Members(scope))
         {
             var name = member.Metadata.Name;
@@ -41,7 +42,7 @@ internal static class StateExport
             var histories = resources.Descendants("primitive")
                 .SelectMany(p => HistoriesOf(p, name, name == devicesAt, instances));
             status.Add(NodesExport.State(
-                id, name, isThere: node.State is NodeState.Online or NodeState.Joining, isExpected: !isOff,
+                id, name, isThere: node.IsPresent(), isExpected: !isOff,
                 AttributesOf(member, node, seen), isOff ? null : histories, scope));
         }
 

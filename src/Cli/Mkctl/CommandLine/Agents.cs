@@ -103,7 +103,7 @@ internal static class Agents
         CommandSession session, CancellationToken cancellation)
     {
         var status = await session.ReadStatusAsync("Asking for the nodes", cancellation);
-        return status.Nodes.Where(node => node is { Witness: false, State: NodeState.Online or NodeState.Joining })
+        return status.Nodes.Where(node => !node.Witness && node.IsPresent())
             .OrderBy(node => node.Name != status.Node);
     }
 }

@@ -26,9 +26,8 @@ internal abstract class AgentCommand : ClusterCommand
     {
         var status = await session.ReadStatusAsync("Asking for the nodes", cancellation);
         var wanted = session.Value(_node);
-        return status.Nodes.FirstOrDefault(node => wanted is null
-            ? node is { State: NodeState.Online, Witness: false }
-            : node.Name == wanted) ?? throw new CommandFailure(
+        return (wanted is null ? status.AnyHost() : status.Nodes.FirstOrDefault(node => node.Name == wanted))
+            ?? throw new CommandFailure(
                 ExitCodes.NotFound,
                 wanted is null ? "No node that runs resources is online." : $"--node: '{wanted}': no such node.",
                 $"There are {string.Join(", ", status.Nodes.Select(node => node.Name))}.");

@@ -2,6 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands;
@@ -78,7 +79,7 @@ internal sealed class AgentTestCommand : ClusterCommand
     {
         var status = await session.ReadStatusAsync($"Asking where {resource} runs", cancellation);
         return status.Resources.FirstOrDefault(found => found.Name == resource)?.Nodes.FirstOrDefault()
-            ?? status.Nodes.FirstOrDefault(found => found is { State: NodeState.Online, Witness: false })?.Name
+            ?? status.AnyHost()?.Name
             ?? throw new CommandFailure(ExitCodes.Unreachable, "No node that runs resources is online.");
     }
 }

@@ -1,4 +1,5 @@
 using Microkernel.Cli.CommandLine;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands;
@@ -19,7 +20,7 @@ internal sealed class NodeIsWatchedCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var status = await session.ReadStatusAsync("Asking for the nodes", cancellation);
-        var hosts = status.Nodes.Where(node => node is { Witness: false, State: NodeState.Online or NodeState.Joining })
+        var hosts = status.Nodes.Where(node => !node.Witness && node.IsPresent())
             .ToList();
         var isWatched = status is { Quorate: true, Maintenance: false } && hosts.Count > 1
             && hosts.Exists(node => node.Name == status.Node && !node.Maintenance);

@@ -91,7 +91,7 @@ internal sealed class NotifyTestCommand : ClusterCommand
         if (session.Value(_node) is not { } named)
         {
             return [.. status.Nodes.Where(node => node.Name == status.Node
-                || (status.Quorate && node.State is NodeState.Online or NodeState.Joining))
+                || (status.Quorate && node.IsPresent()))
                 .Select(node => node.Name)];
         }
 

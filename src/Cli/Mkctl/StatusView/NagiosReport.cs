@@ -1,4 +1,5 @@
 using Microkernel.Cli.Output;
+using Microkernel.Model;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
@@ -37,7 +38,7 @@ internal static class NagiosReport
             Severity.Warning => ("WARNING", Warning),
             _ => ("CRITICAL", Critical),
         };
-        var online = status.Nodes.Count(node => node.State == NodeState.Online);
+        var online = status.Nodes.Count(NodePresence.IsOnline);
         var wanted = status.Resources.Count(resource => !resource.Disabled);
         var started = status.Resources.Count(resource => resource is { Disabled: false, State: RunState.Started });
         var summary = code == Ok

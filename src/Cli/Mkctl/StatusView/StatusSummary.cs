@@ -1,5 +1,6 @@
 using Google.Protobuf.Collections;
 using Microkernel.Cli.Output;
+using Microkernel.Model;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 
@@ -80,10 +81,7 @@ internal static class StatusSummary
         + (running.Count > Repetition.NamedMax ? $"; {running.Count - Repetition.NamedMax} more" : "");
 
     private static string Online(GetStatusResponse status) =>
-        $"{status.Nodes.Count(IsOnline)} of {Count(status.Nodes.Count, "node")} online";
-
-    private static bool IsOnline(NodeStatus node) =>
-        node is { State: NodeState.Online } or { State: NodeState.Joining, Verdict.Transient: false };
+        $"{status.Nodes.Count(NodePresence.IsOnline)} of {Count(status.Nodes.Count, "node")} online";
 
     private static string Count(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 }

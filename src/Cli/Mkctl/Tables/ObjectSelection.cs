@@ -73,7 +73,7 @@ internal sealed class ObjectSelection
                 && (on is null || r.Nodes.Contains(on))),
             SpecCase.Node => on is null && status.Nodes.Any(n => n.Name == o.Name()
                 && (state is null || n.State.ToString().Equals(state, StringComparison.OrdinalIgnoreCase))
-                && (!failed || n.State != NodeState.Online)),
+                && (!failed || !n.IsOnline())),
             _ => false,
         })];
     }

@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Api.Problems;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Model.Agents;
 using Microkernel.Node.V1;
 using Microkernel.V1;
@@ -34,7 +35,7 @@ internal sealed record MonitoringGaps(
         from resource in status.Resources
         from instance in resource.Instances
         where status.Quorate && instance.NotWatchedSince is not null && CoreGone(instance.Node) is null
-        where status.Nodes.Any(node => node.Name == instance.Node && node.State is NodeState.Online or NodeState.Joining
+        where status.Nodes.Any(node => node.Name == instance.Node && node.IsPresent()
             && node.Drivers.All(driver => driver.State == DriverState.Active))
         select Wording.AgentSilent(resource.Name, instance.Node, resource.Agent);
 

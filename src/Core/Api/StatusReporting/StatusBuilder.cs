@@ -186,7 +186,7 @@ internal sealed class StatusBuilder(
 
         status.Addresses.Add(RingAddresses.AddTo(name, members.Find(name)?.Addresses ?? [], snapshot));
         status.Groups.Add(GracefulLeave.GroupsOf(snapshot, name));
-        if (report is not null && status.State is NodeState.Online or NodeState.Joining)
+        if (report is not null && status.IsPresent())
         {
             status.Drivers.Add(report!.Drivers.Select(DriverOf));
         }

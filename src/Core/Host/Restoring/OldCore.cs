@@ -6,6 +6,7 @@ using Grpc.Net.Client;
 using Microkernel.Api.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.Linux;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Restoring;
@@ -42,6 +43,10 @@ internal sealed class OldCore(CoreOptions options, string? settingsFile, TimePro
                 + "the cluster has a quorum, and stop that core.");
         }
     }
+
+    /// <summary>Tells whether a host that runs would be reset if it lost its quorum.</summary>
+    internal static bool HasArmedWatchdog(GetStatusResponse status, ClusterSnapshot snapshot) => status.Nodes
+        .Any(node => node.IsPresent() && snapshot.Reports.GetValueOrDefault(node.Name)?.Watchdog is not null);
 
     private async Task PrepareAsync(string lastState)
     {
@@ -87,9 +92,7 @@ internal sealed class OldCore(CoreOptions options, string? settingsFile, TimePro
             await new ObjectService.ObjectServiceClient(core).ApplyAsync(held, Call);
         }
 
-        var reports = (await ReadAsync(store, Tables.Reports)).Reports;
-        return status.Nodes.Where(node => node.State == NodeState.Online)
-            .All(node => reports.GetValueOrDefault(node.Name)?.Watchdog is null);
+        return !HasArmedWatchdog(status, await ReadAsync(store, Tables.Reports));
     }
 
     private async Task<ClusterSnapshot> ReadAsync(KV.KVClient store, Table table) =>

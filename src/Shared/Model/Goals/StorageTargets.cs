@@ -20,7 +20,7 @@ public static class StorageTargets
     /// <summary>Returns the pools and volumes that a host lacks.</summary>
     public static IEnumerable<string> Incomplete(this AwaitedStorage goal, GetStatusResponse status)
     {
-        var present = status.Nodes.Where(node => node.State is NodeState.Online or NodeState.Joining).ToList();
+        var present = status.Nodes.Where(node => node.IsPresent()).ToList();
         return goal.Pools.Where(pool => present.Count(node => node.EffectivePool(pool) is not null) < 2).Concat(
             from volume in goal.VolumeBytes
             let copies = present.Where(node => goal.Awaits(volume.Key, node.Name))

@@ -42,7 +42,8 @@ public static class HealthSummary
                 : Headlines.Of(worst);
         }
 
-        return missing ?? Say(Nodes(status, node => node.State != NodeState.Online), "nodes", "not online")
+        return missing ?? Say(Nodes(status, node => !node.IsOnline()), "nodes", "not online")
+            ?? Say(Nodes(status, node => node.State == NodeState.Joining), "nodes", "probing new resources")
             ?? (status.Pending.Any(pending => pending.Obstacle.Length > 0) ? "A request is held up" : null);
     }
 

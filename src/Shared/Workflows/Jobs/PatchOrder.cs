@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Workflows.Jobs;
@@ -12,7 +13,7 @@ public static class PatchOrder
     public static IEnumerable<string> Of(GetStatusResponse status, IReadOnlyList<string> named)
     {
         var nodes = named.Count == 0 ? [.. status.Nodes] : named.Distinct().Select(NodeOf).ToList();
-        if (nodes.Find(node => node.State == NodeState.Online && !RunsCommands(node)) is { } without)
+        if (nodes.Find(node => node.IsOnline() && !RunsCommands(node)) is { } without)
         {
             throw Mistakes.Refused(
                 "nodes", $"microkernel-drill, which runs the command, does not run on {without.Name}",

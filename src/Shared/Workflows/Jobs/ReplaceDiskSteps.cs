@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
 
@@ -40,7 +41,7 @@ internal sealed class ReplaceDiskSteps(Job job, JobCalls calls) : JobSteps
     {
         var (node, runs) = (Replace.Node, pool.RunsOn(Replace.Node));
         var isProvided = job.Checkpoint.DiskLost && pool.On(node) is not null;
-        var isOnline = pool.Status.Nodes.Any(one => one.Name == node && one.State == NodeState.Online);
+        var isOnline = pool.Status.Nodes.Any(one => one.Name == node && one.IsOnline());
         if (!isProvided && (runs || isOnline))
         {
             var request = new InstructResourceRequest { Node = node, Resource = pool.Name, Command = "admin-replace" };

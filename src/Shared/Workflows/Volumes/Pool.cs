@@ -37,7 +37,7 @@ public sealed record Pool(V1.Object Declared, GetStatusResponse Status)
 
     /// <summary>Returns a node's half; null while the pool does not run there, or its disk is lost.</summary>
     public PoolHalf? On(string node) =>
-        Status.Nodes.FirstOrDefault(one => one.Name == node && Storage.IsPresent(one))?.EffectivePool(Name) is { } space
+        Status.Nodes.FirstOrDefault(one => one.Name == node && one.IsPresent())?.EffectivePool(Name) is { } space
             ? new PoolHalf(
                 space.SizeBytes >> 20, space.FreeBytes >> 20,
                 space.VolumeBytes.ToDictionary(volume => volume.Key, volume => volume.Value >> 20))

@@ -26,9 +26,6 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
                 $"Give it its name back: mkctl rename {renamed.Name()} {renamed.InstanceName()}");
     }
 
-    /// <summary>A node also counts as joining while it is probed for a resource that was just declared.</summary>
-    public static bool IsPresent(NodeStatus node) => node.State is NodeState.Online or NodeState.Joining;
-
     public static long SizeOf(Object volume) =>
         SizeText.ParseMiB(volume.Resource.Parameters.GetValueOrDefault("size")) ?? 0;
 
@@ -56,7 +53,7 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
     [
         .. from node in status.Nodes
            let copy = node.EffectiveVolume(volume)
-           where IsPresent(node) && copy is not null
+           where node.IsPresent() && copy is not null
            select new VolumeCopy(node.Name, copy.SizeBytes >> 20, copy.Primary, copy.Complete),
     ];
 
@@ -86,7 +83,7 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
     {
         foreach (var node in Status.Nodes.IntersectBy(nodes, node => node.Name))
         {
-            if (!IsPresent(node) || node.Standby || node.Maintenance)
+            if (!node.IsPresent() || node.Standby || node.Maintenance)
             {
                 throw Mistakes.Refused(
                     "", $"{node.Name} is not in service", "See 'mkctl status'.");

@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
 
@@ -18,7 +19,7 @@ internal static class HostRestarts
         var events = new List<Event>();
         var before = state.Boots.Clone();
         state.Boots.Clear();
-        foreach (var node in status.Nodes.Where(node => node.State is NodeState.Online or NodeState.Joining))
+        foreach (var node in status.Nodes.Where(node => node.IsPresent()))
         {
             if (!boots.TryGetValue(node.Name, out var boot) || boot.Length == 0)
             {

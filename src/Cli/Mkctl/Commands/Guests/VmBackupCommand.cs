@@ -118,6 +118,6 @@ internal sealed class VmBackupCommand : ClusterCommand
         throw new CommandFailure(
             ExitCodes.Failed, $"{node} no longer reports the backup.", "See 'mkctl vm backups' for whether it ended.");
 
-        bool IsHost(NodeStatus one) => one.Name == node && Storage.IsPresent(one);
+        bool IsHost(NodeStatus one) => one.Name == node && one.IsPresent();
     }
 }

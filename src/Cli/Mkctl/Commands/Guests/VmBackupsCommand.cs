@@ -37,7 +37,7 @@ internal sealed class VmBackupsCommand : ClusterCommand
         var where = session.Value(_where);
         var directory = where.StartsWith('/') ? where : DirectoryOf(where, storage);
         var hosts = storage.Status.Nodes
-            .Where(node => Storage.IsPresent(node) && node.Drivers.Any(driver => driver.Name == "libvirt"));
+            .Where(node => node.IsPresent() && node.Drivers.Any(driver => driver.Name == "libvirt"));
         var found = await GuestBackups.ListAsync(
             directory, hosts.Select(node => node.Name), new SessionReader(session), cancellation);
         if (found.Count == 0)

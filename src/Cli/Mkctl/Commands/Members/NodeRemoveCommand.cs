@@ -126,7 +126,7 @@ internal sealed class NodeRemoveCommand : ClusterCommand
     {
         session.Remark(
             $"A core of an earlier version cannot do it alone: if this command fails, repeat it, or run 'mkctl unstandby {node.Name}'.");
-        if (node is { State: NodeState.Online, Witness: false })
+        if (!node.Witness && node.IsPresent())
         {
             await NodeSwitch.Standby.SetAsync(session, node.Name, cancellation);
             var goal = Goal.Of(NodeTarget.Standby, node.Name);
