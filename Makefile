@@ -118,7 +118,7 @@ released-names: ## Write down what users of the released VERSION=COMMIT rely on 
 	@test -n "$(VERSION)" || { echo "usage: make released-names VERSION=COMMIT"; exit 2; }
 	dotnet build tests/EndToEnd.Tests
 	RELEASED_WRITE=$(VERSION) artifacts/bin/EndToEnd.Tests/debug/EndToEnd.Tests --filter-class "*NamesTests"
-	npx --yes @bufbuild/buf@1.75.0 build --exclude-source-info --output tests/Released/$(VERSION)/api.binpb
+	npx --yes @bufbuild/buf@1.76.0 build --exclude-source-info --output tests/Released/$(VERSION)/api.binpb
 
 swap-load: ## 100 swaps of a driver with 1,000 operations in flight; some minutes.
 	dotnet build tests/Core.Tests
@@ -127,7 +127,7 @@ swap-load: ## 100 swaps of a driver with 1,000 operations in flight; some minute
 
 format: ## Bring the sources into the house style.
 	dotnet format Microkernel.sln
-	npx --yes @bufbuild/buf@1.75.0 format --write
+	npx --yes @bufbuild/buf@1.76.0 format --write
 
 docs: publish ## Write the generated reference pages, and build the manual as a searchable site: artifacts/site.
 	@packaging/deps python3 python3-grpcio python3-protobuf protobuf-compiler libprotobuf-dev \
@@ -145,7 +145,7 @@ publish: ## Publish the daemons and mkctl to artifacts/publish.
 	@packaging/publish
 
 deps-deb:
-	@packaging/deps debhelper help2man gcc libc6-dev nodejs npm python3 $(filter arm64,$(ARCH))
+	@packaging/deps debhelper help2man gcc libc6-dev python3 $(filter arm64,$(ARCH))
 
 deb: deps-deb ## Build the Debian packages: artifacts/deb/*.deb; with ARCH=arm64, artifacts/arm64/deb/*.deb.
 	@packaging/build-deb

@@ -30,6 +30,9 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v5
+        with:
+          node-version-file: src/Console/package.json
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

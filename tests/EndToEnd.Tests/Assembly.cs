@@ -1,3 +1,3 @@
 // A lab is a whole cluster: two at a time would measure each other.
-[assembly: CollectionBehavior(DisableTestParallelization = true)]
+[assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]
 [assembly: Microkernel.EndToEnd.Tests.EndChecks]

@@ -31,7 +31,7 @@ public static class BootCommand
 
             await using var lab = await Lab.StartAsync(options, token);
             await lab.TurnOnAsync(token);
-            await Console.Out.WriteLineAsync(UpLine);
+            await Console.Out.WriteLineAsync(UpLine, CancellationToken.None);
             await Task.Delay(Timeout.Infinite, token);
         });
         return command;

@@ -46,7 +46,8 @@ internal sealed class ArbiterServer : IDisposable
     public async Task RunAsync(CancellationToken ct)
     {
         await _log.WriteLineAsync(
-            $"Serving on {_listener.LocalEndPoint}; 'microkernel-arbiter add NAME' lets a cluster in");
+            $"Serving on {_listener.LocalEndPoint}; 'microkernel-arbiter add NAME' lets a cluster in",
+            CancellationToken.None);
         while (!ct.IsCancellationRequested)
         {
             try
@@ -115,7 +116,7 @@ internal sealed class ArbiterServer : IDisposable
         }
         catch (UnauthorizedAccessException e)
         {
-            await _log.WriteLineAsync(e.Message);
+            await _log.WriteLineAsync(e.Message, CancellationToken.None);
         }
         finally
         {

@@ -14,6 +14,6 @@ test("an administrator sees a guest's screen, and types on it", async () => {
   await page.keyboard.press("k");
 
   // The guest keeps printing, and each update has been asked for after the key.
-  for (const seen = new Set(); seen.size < 4; ) seen.add(await pixels());
+  for (const seen = new Set(); seen.size < 4;) seen.add(await pixels());
   await picture(page, "screen");
 });

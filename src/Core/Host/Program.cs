@@ -64,18 +64,19 @@ root.SetAction(async (parsed, ct) =>
         }
 
         var reason = ProgramReplacement.Execute(successor, Environment.GetCommandLineArgs()[1..]);
-        await Console.Error.WriteLineAsync($"microkerneld: {successor} cannot be started: {reason}");
+        await Console.Error.WriteLineAsync(
+            $"microkerneld: {successor} cannot be started: {reason}", CancellationToken.None);
         return ProgramReplacement.FailedExitCode;
     }
     catch (CoreOptionsException e)
     {
-        await Console.Error.WriteLineAsync($"microkerneld: {e.Message}");
+        await Console.Error.WriteLineAsync($"microkerneld: {e.Message}", CancellationToken.None);
         return 2;
     }
     catch (Exception e) when (e is IOException or UnauthorizedAccessException)
     {
         // A disk that is full or read-only, a port that is taken: the message has the cause.
-        await Console.Error.WriteLineAsync($"microkerneld: {e.Message}");
+        await Console.Error.WriteLineAsync($"microkerneld: {e.Message}", CancellationToken.None);
         return 1;
     }
 });

@@ -59,10 +59,11 @@ internal static partial class XenAgents
             try
             {
                 using var events = await XenstoreEvents.ListenAsync(CancellationToken.None);
-                for (var next = events.NextAsync(CancellationToken.None); ;)
+                for (Task next = events.NextAsync(CancellationToken.None); ;)
                 {
                     await facts.RefreshAsync(CancellationToken.None);
-                    if (await Task.WhenAny(next, Task.Delay(LookInterval)) == next)
+                    await next.WaitAsync(LookInterval).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                    if (next.IsCompleted)
                     {
                         await next;
                         next = events.NextAsync(CancellationToken.None);

@@ -185,12 +185,12 @@ public sealed class DriverHostBuilder
         }
         catch (ArgumentException e)
         {
-            await Console.Error.WriteLineAsync(e.Message);
+            await Console.Error.WriteLineAsync(e.Message, CancellationToken.None);
             return 2;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            await Console.Error.WriteLineAsync(e.Message);
+            await Console.Error.WriteLineAsync(e.Message, CancellationToken.None);
             return 1;
         }
     }

@@ -90,7 +90,7 @@ public class GetTests
 
         var run = await cluster.RunAsync(["get", .. named, "-o", "json"]);
 
-        var metadata = JsonDocument.Parse(run.Output).RootElement.GetProperty("metadata");
+        var metadata = JsonElement.Parse(run.Output).GetProperty("metadata");
         Assert.Equal("web", metadata.GetProperty("name").GetString());
         Assert.Equal("FenceDevice", Assert.IsType<GetRequest>(Assert.Single(cluster.Requests)).Kind);
     }
@@ -104,7 +104,7 @@ public class GetTests
         var json = await cluster.RunAsync("get", "groups", "-o", "json");
 
         Assert.Equal((ExitCodes.Ok, "", "There is no Group.\n"), (table.ExitCode, table.Output, table.Error));
-        Assert.Equal(0, JsonDocument.Parse(json.Output).RootElement.GetProperty("items").GetArrayLength());
+        Assert.Equal(0, JsonElement.Parse(json.Output).GetProperty("items").GetArrayLength());
     }
 
     [Fact]

@@ -33,7 +33,7 @@ public sealed class SimulateTests : IDisposable
         var run = await CommandRun.StartAsync("simulate", "--cib", Write(Cib), "-o", "json");
 
         Assert.Equal(ExitCodes.Ok, run.ExitCode);
-        var root = JsonDocument.Parse(run.Output).RootElement;
+        var root = JsonElement.Parse(run.Output);
         Assert.Equal("online", root.GetProperty("nodes").GetProperty("n1").GetString());
         var web = Assert.Single(root.GetProperty("resources").GetProperty("web").EnumerateArray().ToList());
         Assert.Equal(("n2", "Started", false, true), (
@@ -49,7 +49,7 @@ public sealed class SimulateTests : IDisposable
     {
         var run = await CommandRun.StartAsync("simulate", "--cib", Write(Cib), "--node-fail", "n2", "-o", "json");
 
-        var root = JsonDocument.Parse(run.Output).RootElement;
+        var root = JsonElement.Parse(run.Output);
         Assert.Equal(["n2"], root.GetProperty("fenced").EnumerateArray().Select(n => n.GetString()));
         Assert.Equal("offline", root.GetProperty("nodes").GetProperty("n2").GetString());
         Assert.Equal("n1", root.GetProperty("resources").GetProperty("web")[0].GetProperty("node").GetString());
@@ -127,7 +127,7 @@ public sealed class SimulateTests : IDisposable
 
         var run = await CommandRun.StartAsync("simulate", "--cib", cib, "-o", "json");
 
-        var root = JsonDocument.Parse(run.Output).RootElement;
+        var root = JsonElement.Parse(run.Output);
         Assert.DoesNotContain(
             root.GetProperty("actions").EnumerateArray(), a => a.GetProperty("op").GetString() == "start");
         Assert.Contains("no fence device", root.GetProperty("notes")[0].GetString(), StringComparison.Ordinal);

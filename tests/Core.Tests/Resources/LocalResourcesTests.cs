@@ -20,7 +20,7 @@ public sealed class LocalResourcesTests
         await state.WriteAsync(Tables.Resources.Put(
             new("a", "db"), new ResourceRecord { State = RecordedState.Started, BootId = bootId }));
 
-        Assert.Equal(mayBeActive, state.Local.MaybeActive().Any());
+        Assert.Equal(mayBeActive, state.Local.MaybeActive().Count > 0);
     }
 
     [Fact]

@@ -44,7 +44,7 @@ internal static class ChaosCommand
             if (await LabRequirements.MissingAsync() is { } missing
                 || (missing = ClusterPrograms.Missing()) is not null)
             {
-                await Console.Error.WriteLineAsync(missing);
+                await Console.Error.WriteLineAsync(missing, CancellationToken.None);
                 return 1;
             }
 

@@ -46,7 +46,7 @@ internal static class CompareCommand
             if ((await LabRequirements.MissingAsync() ?? ClusterPrograms.Missing()
                 ?? PacemakerSubject.Missing()) is { } missing)
             {
-                await Console.Error.WriteLineAsync(missing);
+                await Console.Error.WriteLineAsync(missing, CancellationToken.None);
                 return 1;
             }
 

@@ -38,7 +38,8 @@ internal sealed class Pauses(Lab lab, IReadOnlyList<Host> hosts, Func<Task<strin
             restarted += before.Zip(after).Any(state => state.First[1] != state.Second[1]) ? 1 : 0;
             before = after;
             await Console.Error.WriteLineAsync(
-                $"{round + 1}: {(isCut ? "cut" : "pause")} of {host.Name}, {seconds} s; {fenced} fenced so far");
+                $"{round + 1}: {(isCut ? "cut" : "pause")} of {host.Name}, {seconds} s; {fenced} fenced so far",
+                CancellationToken.None);
         }
 
         return Figure.Of($"{rounds} cuts and pauses of 1 to 5 s", $"{fenced} hosts fenced, {restarted} restarts");

@@ -29,7 +29,7 @@ public static class DemoCommand
     {
         if (await LabRequirements.MissingAsync() is { } missing || (missing = ClusterPrograms.Missing()) is not null)
         {
-            await Console.Error.WriteLineAsync(missing);
+            await Console.Error.WriteLineAsync(missing, CancellationToken.None);
             return 1;
         }
 
@@ -53,11 +53,12 @@ public static class DemoCommand
 
         if (timeline.Outage is not { } outage)
         {
-            await Console.Error.WriteLineAsync("The client got no good answer again.");
+            await Console.Error.WriteLineAsync("The client got no good answer again.", CancellationToken.None);
             return 1;
         }
 
-        await Console.Out.WriteLineAsync($"client-visible outage: {outage.TotalMilliseconds:0} ms");
+        await Console.Out.WriteLineAsync(
+            $"client-visible outage: {outage.TotalMilliseconds:0} ms", CancellationToken.None);
         return timeline.Missing.Count == 0 ? 0 : 1;
     }
 

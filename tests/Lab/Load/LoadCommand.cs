@@ -48,7 +48,7 @@ internal static class LoadCommand
             if (await LabRequirements.MissingAsync() is { } missing
                 || (missing = ClusterPrograms.Missing()) is not null)
             {
-                await Console.Error.WriteLineAsync(missing);
+                await Console.Error.WriteLineAsync(missing, CancellationToken.None);
                 return 1;
             }
 

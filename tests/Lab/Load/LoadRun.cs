@@ -67,7 +67,7 @@ public sealed class LoadRun(LoadOptions options, Action<string> tell)
             tell(ResultTable.Line(result));
             if (!result.IsGood)
             {
-                await Console.Error.WriteLineAsync($"Logs: {subject.Lab.Directory}");
+                await Console.Error.WriteLineAsync($"Logs: {subject.Lab.Directory}", CancellationToken.None);
                 return false;
             }
         }

@@ -13,12 +13,12 @@ public static class ImageCommand
         {
             if (MachineRequirements.Missing(machines: 1) is { } missing)
             {
-                await Console.Error.WriteLineAsync(missing);
+                await Console.Error.WriteLineAsync(missing, CancellationToken.None);
                 return 1;
             }
 
             await MachineImage.PrepareAsync(token);
-            await Console.Out.WriteLineAsync(MachineImage.Directory);
+            await Console.Out.WriteLineAsync(MachineImage.Directory, CancellationToken.None);
             return 0;
         });
         return command;

@@ -15,14 +15,14 @@ public static class HostCommand
         {
             if (Lab.Find(UpCommand.LabDirectory) is not { } lab)
             {
-                await Console.Error.WriteLineAsync("No cluster is up; run 'make up'.");
+                await Console.Error.WriteLineAsync("No cluster is up; run 'make up'.", CancellationToken.None);
                 return 1;
             }
 
             var result = await lab[parsed.GetValue(host)!]
                 .ExecuteAsync(parsed.GetValue(line)!, TimeSpan.FromHours(1), token);
-            await Console.Out.WriteAsync(result.Output);
-            await Console.Error.WriteAsync(result.Error);
+            await Console.Out.WriteAsync(result.Output, CancellationToken.None);
+            await Console.Error.WriteAsync(result.Error, CancellationToken.None);
             return result.ExitCode;
         });
         return command;

@@ -16,12 +16,12 @@ public static class PowerCommand
         {
             if (Lab.Find(UpCommand.LabDirectory) is not { } lab)
             {
-                await Console.Error.WriteLineAsync("No cluster is up; run 'make up'.");
+                await Console.Error.WriteLineAsync("No cluster is up; run 'make up'.", CancellationToken.None);
                 return 1;
             }
 
             var answer = await lab.Bmc.AskAsync($"{parsed.GetValue(action)} {parsed.GetValue(host)}", token);
-            await Console.Out.WriteLineAsync(answer);
+            await Console.Out.WriteLineAsync(answer, CancellationToken.None);
             return 0;
         });
         return command;

@@ -24,7 +24,7 @@ public static class ProxyCommand
     {
         if (Lab.Find(directory) is not { } lab)
         {
-            await Console.Error.WriteLineAsync($"No lab runs in {directory}.");
+            await Console.Error.WriteLineAsync($"No lab runs in {directory}.", CancellationToken.None);
             return 1;
         }
 

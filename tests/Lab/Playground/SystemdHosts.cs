@@ -17,7 +17,7 @@ internal static class SystemdHosts
     {
         if (SystemdImage.Missing() is { } missing)
         {
-            await Console.Error.WriteLineAsync(missing);
+            await Console.Error.WriteLineAsync(missing, CancellationToken.None);
             return 1;
         }
 
@@ -38,7 +38,8 @@ internal static class SystemdHosts
         foreach (var node in topology.Hosts.Where(host => host.HasSystemd))
         {
             await Console.Out.WriteLineAsync(
-                $"{node.Name} is up; its simulated BMC is at {Power.IpmiSimulator.AddressOf(node, topology)}.");
+                $"{node.Name} is up; its simulated BMC is at {Power.IpmiSimulator.AddressOf(node, topology)}.",
+                CancellationToken.None);
         }
 
         return 0;

@@ -42,16 +42,16 @@ public static class UpCommand
     {
         if (await LabRequirements.MissingAsync() is { } missing || (missing = ClusterPrograms.Missing()) is not null)
         {
-            await Console.Error.WriteLineAsync(missing);
+            await Console.Error.WriteLineAsync(missing, CancellationToken.None);
             return 1;
         }
 
         if (Lab.Find(LabDirectory) is { } running)
         {
-            await Console.Out.WriteLineAsync("It is up already ('make down' ends it).");
+            await Console.Out.WriteLineAsync("It is up already ('make down' ends it).", CancellationToken.None);
             if (!running.Topology.Hosts.Any(host => host.HasSystemd))
             {
-                await Console.Out.WriteLineAsync(DevEnvironment.Hints(running.Topology));
+                await Console.Out.WriteLineAsync(DevEnvironment.Hints(running.Topology), CancellationToken.None);
             }
 
             return 0;
@@ -80,7 +80,7 @@ public static class UpCommand
         }
 
         lab.Detach();
-        await Console.Out.WriteLineAsync(DevEnvironment.Hints(lab.Topology));
+        await Console.Out.WriteLineAsync(DevEnvironment.Hints(lab.Topology), CancellationToken.None);
         return 0;
     }
 

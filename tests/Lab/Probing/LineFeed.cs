@@ -36,7 +36,8 @@ public abstract class LineFeed<T> : IAsyncDisposable
     /// <exception cref="TimeoutException">Nothing came in time; the message tells what was seen last.</exception>
     public async Task<T> WaitForAsync(Func<T, bool> fits, TimeSpan timeout)
     {
-        for (var waited = Stopwatch.StartNew(); ; await Task.WhenAny(News(), Task.Delay(timeout / 20)))
+        for (var waited = Stopwatch.StartNew(); ;
+            await News().WaitAsync(timeout / 20).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing))
         {
             var ended = !IsAlive;
             var seen = Seen();

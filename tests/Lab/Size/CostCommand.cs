@@ -26,7 +26,7 @@ internal static class CostCommand
         {
             if ((await LabRequirements.MissingAsync() ?? ClusterPrograms.Missing()) is { } missing)
             {
-                await Console.Error.WriteLineAsync(missing);
+                await Console.Error.WriteLineAsync(missing, CancellationToken.None);
                 return 1;
             }
 

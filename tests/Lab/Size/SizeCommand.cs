@@ -35,7 +35,7 @@ internal static class SizeCommand
                 : await LabRequirements.MissingAsync() ?? ClusterPrograms.Missing();
             if (obstacle is not null)
             {
-                await Console.Error.WriteLineAsync(obstacle);
+                await Console.Error.WriteLineAsync(obstacle, CancellationToken.None);
                 return 1;
             }
 
@@ -48,7 +48,8 @@ internal static class SizeCommand
             lab.KeepDirectory = trial.Missed.Count > 0;
             foreach (var missed in trial.Missed)
             {
-                await Console.Error.WriteLineAsync($"Missed: {missed}. The logs are in {lab.Directory}.");
+                await Console.Error.WriteLineAsync(
+                    $"Missed: {missed}. The logs are in {lab.Directory}.", CancellationToken.None);
             }
 
             return trial.Missed.Count > 0 ? 1 : 0;

@@ -42,7 +42,7 @@ internal sealed class SizeTrial(Cluster cluster, int resources, string agent, Si
         }
 
         await Console.Error.WriteLineAsync(
-            await cluster[_on.Keys.Last().Name].ShellAsync("mkctl status || [ $? -ge 10 ]"));
+            await cluster[_on.Keys.Last().Name].ShellAsync("mkctl status || [ $? -ge 10 ]"), CancellationToken.None);
         Missed.AddRange(_files.Doubles.Select(twice => $"{twice} at once"));
     }
 

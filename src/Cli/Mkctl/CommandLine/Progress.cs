@@ -34,9 +34,14 @@ internal sealed class Progress : IDisposable
     public static async Task<T> ShowAsync<T>(CommandSession session, string doing, Task<T> work)
     {
         using var progress = new Progress(session, doing);
-        while (progress.IsWanted && await Task.WhenAny(work, Task.Delay(Patience, session.Terminal.Time)) != work)
+        while (progress.IsWanted && !work.IsCompleted)
         {
-            progress.Show("Ctrl-C stops waiting");
+            Task patience = work.WaitAsync(Patience, session.Terminal.Time);
+            await patience.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!work.IsCompleted)
+            {
+                progress.Show("Ctrl-C stops waiting");
+            }
         }
 
         return await work;

@@ -2,6 +2,9 @@ import { createContext, type ComponentChildren } from "preact";
 import { useContext } from "preact/hooks";
 import type { FieldProblem } from "../api/failures";
 
+export const plainInput = { type: "text", autocomplete: "off" } as const;
+export const hiddenInput = { type: "password", autocomplete: "new-password" } as const;
+
 /** What is wrong with the fields of a form, and what may not be meant, by their paths. */
 export const Findings = createContext<{ problems: readonly FieldProblem[]; warnings: readonly FieldProblem[] }>({
   problems: [],
@@ -84,11 +87,9 @@ export function TextField({
     <Field {...labelled}>
       <input
         {...useControl(labelled.path)}
-        type={secret ? "password" : "text"}
+        {...(secret ? hiddenInput : { ...plainInput, list })}
         value={value}
         placeholder={placeholder}
-        list={list}
-        autocomplete={secret ? "new-password" : "off"}
         spellcheck={false}
         onInput={(event) => onChange(event.currentTarget.value)}
       />

@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { allOf } from "../api/objects";
 import type { Fields, Tree } from "../manifest/tree";
 import { AddIcon, CloseIcon } from "../components/icons";
-import { Help, type Labelled } from "./Field";
+import { Help, type Labelled, hiddenInput, plainInput } from "./Field";
 
 interface Row {
   /** Stays while the name is typed. */
@@ -60,11 +60,10 @@ export function MapField({
             ) : (
               <input
                 aria-label={`Value ${index + 1}`}
-                type={of === "secrets" ? "password" : "text"}
+                {...(of === "secrets" ? hiddenInput : plainInput)}
                 value={`${row.value}`}
                 spellcheck={false}
                 placeholder={of === "secrets" && stored.includes(row.name) ? "unchanged" : "value"}
-                autocomplete={of === "secrets" ? "new-password" : "off"}
                 onInput={(event) => set({ value: event.currentTarget.value })}
               />
             )}

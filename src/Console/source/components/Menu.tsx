@@ -35,7 +35,7 @@ function Items({
 }: {
   label: string;
   offers: readonly Offer[];
-  button: RefObject<HTMLButtonElement>;
+  button: RefObject<HTMLButtonElement | null>;
   close: () => void;
 }) {
   const menu = useRef<HTMLDivElement>(null);

@@ -70,7 +70,7 @@ internal sealed class Supersession(CoreOptions options, PeerDialer dialer, TimeP
         var reason = Reason((await File.ReadAllTextAsync(Mark, ct)).Trim());
         await Console.Error.WriteLineAsync(
             $"microkerneld: this host is superseded, and starts and fences nothing: {reason}. "
-            + "See 'mkctl explain MK-SUPERSEDED'.");
+            + "See 'mkctl explain MK-SUPERSEDED'.", CancellationToken.None);
         // The wait has no bound, and must not hold up the host's boot.
         using var notice = new SystemdNotice();
         notice.Ready();

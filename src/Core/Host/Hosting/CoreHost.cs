@@ -88,7 +88,7 @@ internal static class CoreHost
     {
         if (!isRepeated)
         {
-            await Console.Error.WriteLineAsync($"microkerneld: {cause.Message}");
+            await Console.Error.WriteLineAsync($"microkerneld: {cause.Message}", CancellationToken.None);
         }
 
         // This may repeat without a bound, and must not hold up the host's boot.
@@ -177,7 +177,8 @@ internal static class CoreHost
             {
                 return (0, successor);
             }
-            await Console.Error.WriteLineAsync($"microkerneld: internal error in {service}; the log has the details");
+            await Console.Error.WriteLineAsync(
+                $"microkerneld: internal error in {service}; the log has the details", CancellationToken.None);
             return (1, null);
         }
 

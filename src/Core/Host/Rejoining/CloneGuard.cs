@@ -27,7 +27,7 @@ internal static class CloneGuard
         {
             if (round == 0)
             {
-                await Console.Error.WriteLineAsync($"microkerneld: this host waits: {reason}");
+                await Console.Error.WriteLineAsync($"microkerneld: this host waits: {reason}", CancellationToken.None);
                 // The wait has no bound, and must not hold up the host's boot.
                 notice.Ready();
             }

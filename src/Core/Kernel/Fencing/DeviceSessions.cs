@@ -24,7 +24,7 @@ internal sealed class DeviceSessions(TimeProvider time)
         var claim = Open(address, null);
         if (checks.Count > 0)
         {
-            await Task.WhenAny(Task.WhenAll(checks.Select(check => check.Closed)), Task.Delay(Respite, time));
+            await Task.WhenAll(checks.Select(check => check.Closed)).WaitAsync(Respite, time).Ended();
         }
 
         if (checks.FindAll(_open.Contains) is [_, ..] slow)

@@ -87,7 +87,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
             EndLeftExport(guest, standing);
         }
 
-        await Task.WhenAny(standing.Work, Task.Delay(patience));
+        await standing.Work.WaitAsync(patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return standing.Work.IsCompleted && ExportOf(guest) is not { IsOpen: true };
     }
 

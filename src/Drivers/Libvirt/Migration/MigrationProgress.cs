@@ -25,7 +25,8 @@ internal static class MigrationProgress
         for (long percent = 0; !migration.IsCompleted;)
         {
             state.Publish(new AttributeChange { Name = $"progress:{guest}", Value = $"{percent} migrating to {peer}" });
-            if (await Task.WhenAny(migration, Task.Delay(Interval)) != migration)
+            await migration.WaitAsync(Interval).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!migration.IsCompleted)
             {
                 var statistics = await hypervisor.TryVirshAsync(Interval * 3, "domjobinfo", "--rawstats", guest);
                 percent = PercentOf(statistics ?? "") ?? percent;

@@ -28,7 +28,7 @@ internal static class MailSender
         };
         using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         await socket.ConnectAsync(server.Host, server.Port ?? port, ct);
-        using var client = new Client(() => extendTimeout(ConfirmationTimeout))
+        using var client = new SmtpClient
         {
             LocalDomain = alert.Helo.Length > 0 ? alert.Helo : OwnName(socket),
             Timeout = (int)ConfirmationTimeout.TotalMilliseconds,
@@ -49,19 +49,18 @@ internal static class MailSender
             }
         }
         using var mail = Compose(alert, message);
+        var request = new Request(mail, () => extendTimeout(ConfirmationTimeout));
         try
         {
-            var answer = await client.SendAsync(mail, ct);
+            var answer = (await client.SendAsync(request, ct)).ResponseText;
             extendTimeout(TimeSpan.FromSeconds(5));
             await client.DisconnectAsync(quit: true, ct).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return new(client.Deferred.Count == 0, $"{alert.Server} took it{string.Concat(client.Refused)}: {answer}")
-            {
-                Deferred = client.Deferred,
-            };
+            var outcome = $"{alert.Server} took it{string.Concat(request.Refused)}: {answer}";
+            return new(request.Deferred.Count == 0, outcome) { Deferred = request.Deferred };
         }
         catch (SmtpCommandException e) when (e.ErrorCode == SmtpErrorCode.RecipientNotAccepted)
         {
-            return new(false, e.Message) { Deferred = client.Deferred, IsRefused = client.Deferred.Count == 0 };
+            return new(false, e.Message) { Deferred = request.Deferred, IsRefused = request.Deferred.Count == 0 };
         }
         catch (SmtpCommandException e) when (IsPermanent(e.StatusCode))
         {
@@ -99,26 +98,24 @@ internal static class MailSender
     }
 
     /// <summary>One recipient who has left the company must not keep the mail from the others.</summary>
-    private sealed class Client(Action accepted) : SmtpClient
+    private sealed class Request(MimeMessage mail, Action accepted) : SmtpSendRequest(mail)
     {
         public List<string> Refused { get; } = [];
 
         public List<string> Deferred { get; } = [];
 
-        protected override void OnRecipientAccepted(
-            MimeMessage message, MailboxAddress mailbox, SmtpResponse response) => accepted();
+        public override void OnRecipientAccepted(MailboxAddress mailbox, SmtpResponse response) => accepted();
 
-        protected override void OnRecipientNotAccepted(
-            MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
+        public override void OnRecipientNotAccepted(MailboxAddress mailbox, SmtpResponse response)
         {
-            Refused.Add($", NOT for {mailbox.Address} ({response.Response})");
+            Refused.Add($", NOT for {mailbox.Address} ({response.ResponseText})");
             if (!IsPermanent(response.StatusCode))
             {
                 Deferred.Add(mailbox.Address);
             }
         }
 
-        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw new SmtpCommandException(
+        public override void OnNoRecipientsAccepted() => throw new SmtpCommandException(
             SmtpErrorCode.RecipientNotAccepted, SmtpStatusCode.MailboxUnavailable,
             $"the server takes mail for no recipient{string.Concat(Refused)}");
     }

@@ -60,7 +60,7 @@ public sealed class ProtoCompilerTests : IDisposable
         Require("/usr/bin/npx");
 
         await Shell.RunAsync(Repository.Root, $"""
-            npx --yes @bufbuild/buf@1.75.0 breaking --against '.git#ref={Released},depth=100000' \
+            npx --yes @bufbuild/buf@1.76.0 breaking --against '.git#ref={Released},depth=100000' \
                 --path proto/microkernel/v1 --path proto/microkernel/driver --path proto/etcdserverpb --path proto/mvccpb
             """);
     }

@@ -24,7 +24,7 @@ public sealed class SampleTests(ClusterOfOne cluster)
     public async Task ReleasedClient_WithTheLibraryOfItsRelease_ListsStopsAndFollows(string release, string language)
     {
         using var checkout = new TestFolder();
-        await Shell.RunAsync(Repository.Root, $"git archive {release} | tar --extract --directory {checkout.Path}");
+        await Shell.RunAsync(Repository.Root, $"packaging/unpack-released {release} {checkout.Path}");
 
         await PlayAsync(language, new(checkout.Path), resource: $"{language}-{release}");
     }

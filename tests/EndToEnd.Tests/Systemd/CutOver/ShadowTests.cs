@@ -58,7 +58,7 @@ public sealed class ShadowTests : LabTest
             .Where(line => line.Contains("(ocf:heartbeat:pgsql) ended", StringComparison.Ordinal))];
 
     private static List<string> FindingsOf(string json) =>
-        [.. JsonDocument.Parse(json).RootElement.GetProperty("findings").EnumerateArray()
+        [.. JsonElement.Parse(json).GetProperty("findings").EnumerateArray()
             .Select(finding => finding.GetProperty("message").GetString()!)];
 
     private static async Task OnlyPacemakerFencesAsync(PacemakerSite site)

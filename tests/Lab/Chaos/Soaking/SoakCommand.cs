@@ -20,7 +20,7 @@ internal static class SoakCommand
         {
             if ((await LabRequirements.MissingAsync() ?? ClusterPrograms.Missing()) is { } missing)
             {
-                await Console.Error.WriteLineAsync(missing);
+                await Console.Error.WriteLineAsync(missing, CancellationToken.None);
                 return 1;
             }
 

@@ -18,7 +18,7 @@ internal static class PairComparison
         {
             await Console.Error.WriteLineAsync(count < 1
                 ? $"--faults is {count}, but must be at least 1."
-                : "It needs Debian's packages fence-agents, ipmitool and openipmi.");
+                : "It needs Debian's packages fence-agents, ipmitool and openipmi.", CancellationToken.None);
             return 1;
         }
 
@@ -26,7 +26,8 @@ internal static class PairComparison
         // The delay of Pacemaker's tutorial, and one that outlasts the slowest BMC by as much as our own wait does.
         IPairSystem[] systems = [new MicrokernelPair(), new PacemakerPair(delay: 5), new PacemakerPair(delay: 23)];
         var results = new PairResults(systems);
-        await Console.Error.WriteLineAsync("Setting up the clusters. The first results take a few minutes.");
+        await Console.Error.WriteLineAsync(
+            "Setting up the clusters. The first results take a few minutes.", CancellationToken.None);
         await Task.WhenAll(faults.GroupBy(fault => (fault.Number - 1) % LabsPerSystem).Select(async share =>
         {
             await Task.Delay(Stagger * share.Key, ct);

@@ -26,7 +26,8 @@ internal sealed class PairSeries(IPairSystem system, Queue<PairFault> faults, Ac
             catch (Exception e) when (e is CommandFailedException or InvalidOperationException or TimeoutException)
             {
                 errors++;
-                await Console.Error.WriteLineAsync($"{system.Name}: the lab {options.Directory} failed: {e.Message}");
+                await Console.Error.WriteLineAsync(
+                    $"{system.Name}: the lab {options.Directory} failed: {e.Message}", CancellationToken.None);
             }
         }
     }

@@ -92,7 +92,7 @@ internal sealed class PortalGroup(ConfigTree tree, string iqn)
     {
         if (!Exists)
         {
-            return tree.Exists(_target) || Backstore.PathsOf(tree, iqn).Any()
+            return tree.Exists(_target) || Backstore.PathsOf(tree, iqn).Count > 0
                 ? new TargetState(["it was made in part"], []) : null;
         }
 
