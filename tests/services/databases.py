@@ -180,7 +180,7 @@ class PatroniAdopted(Patroni):
 
 class PatroniUpgraded(Patroni):
     name = "patroni"
-    release = "2562fa80"
+    release = "0729c8b6"
 
 
 class PatroniSample(Patroni):

@@ -22,7 +22,7 @@ public sealed class ReleasedDataTests : ClusterTest
     public static TheoryData<string, bool> Versions => new()
     {
         { "9a3c6d8", false }, { "9a3c6d8", true }, { "6694fc33", false }, { "ac4a3868", false }, { "f2092095", false },
-        { "2562fa80", false },
+        { "2562fa80", false }, { "0729c8b6", false },
     };
 
     [Theory]

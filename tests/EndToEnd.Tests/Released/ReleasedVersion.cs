@@ -5,7 +5,7 @@ namespace Microkernel.Released.Tests;
 /// </summary>
 internal static class ReleasedVersion
 {
-    public const string Latest = "2562fa80";
+    public const string Latest = "0729c8b6";
 
     /// <summary>Gets the names of all versions.</summary>
     public static IEnumerable<string> All =>

@@ -18,7 +18,7 @@ public sealed class RollingUpgradeTests : ClusterTest
     private ReleasedStack _release = null!;
 
     public static TheoryData<string> Versions =>
-        ["9a3c6d8", "6694fc33", "ac4a3868", "f2092095", ReleasedVersion.Latest];
+        ["9a3c6d8", "6694fc33", "ac4a3868", "f2092095", "2562fa80", ReleasedVersion.Latest];
 
     [Theory]
     [MemberData(nameof(Versions))]
