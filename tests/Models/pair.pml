@@ -1,11 +1,11 @@
 /*
  * Two healthy hosts without an arbiter, whose BMCs are slow and can be out of reach together with the rings.
- * Host 0 wins the race. There is one outage, of any length. The BMCs may return before the rings, unless only the winner
- * had lost them: it could then begin its turn while the loser's request is on its way.
- * The ports of a restarted switch return one by one. ARP passes a firewall, but no dead or isolated port. Instead of an
- * outage, the hosts may freeze twice in all. Neither host needs its own BMC, so that may be out of its reach.
- * While the rings are cut, each host may also lose time with a request that fails, before it makes the next one.
- * The idle loser may find that it is its own cable that has cut the last ring.
+ * Host 0 serves, and has the first turn unless host 1 is idle. A leader may have learned of a change of that, and its
+ * follower not. There is one outage, of any length. The BMCs may return before the rings, unless only the host with the
+ * first turn had lost them: it could then begin its turn while the other's request is on its way.
+ * The ports of a restarted switch return one by one. Each host sees any evidence, independently of the other: whether ARP
+ * is answered, whether a handshake passes, and whether it reaches its own BMC. Instead of an outage, the hosts may freeze
+ * twice in all. While the rings are cut, each host may also lose time with a request that fails, before it makes the next.
  * Time passes in ticks, in each of which both hosts take a step.
  */
 #define GRACE 2
@@ -24,7 +24,8 @@
 #define LOSERS_WAIT (ACTS_MAX + 1)
 #endif
 
-#define PORTS_APART (2 * LOSERS_WAIT)
+#define ROUND (2 * LOSERS_WAIT)
+#define PORTS_APART ROUND
 #ifdef OUTAGE_IGNORED
 #define OUTAGE_WAIT 0
 #else
@@ -32,20 +33,12 @@
 #endif
 
 #define hears (rings && on[1 - me] && !frozen[1 - me])
-#define gone (!rings && !arp_passes)
+#define gone (!rings && !arp_passes[me])
 
 #ifdef ACCEPTED_CONNECTION_SUFFICES
-#define seems_frozen ((rings && frozen[1 - me]) || handshake_passes)
+#define seems_frozen ((rings && frozen[1 - me]) || handshake_passes[me])
 #else
 #define seems_frozen (rings && frozen[1 - me])
-#endif
-
-#ifdef SILENT_ARP_SUFFICES
-#define goes_first (seems_frozen || (gone && reaches_own[me] && !was_out[me]))
-#define goes_last false
-#else
-#define goes_first (seems_frozen || (gone && loser_idle && me == 1 && !cut_off && !was_out[me] && lost[me] == 0))
-#define goes_last (gone && loser_idle && (me == 0 || cut_off))
 #endif
 
 #ifdef OWN_FREEZE_IGNORED
@@ -54,9 +47,30 @@
 #define may_be_hit (thawed[me] > 0)
 #endif
 
-#define turn (me * LOSERS_WAIT + (goes_last || may_be_hit) * 2 * LOSERS_WAIT + was_out[me] * OUTAGE_WAIT)
+#ifdef SILENT_ARP_SUFFICES
+#define cannot_act (seems_frozen || (gone && reaches_own[me] && !was_out[me]))
+#else
+#define cannot_act seems_frozen
+#endif
 
-#define ROUND (2 * LOSERS_WAIT)
+#ifdef UNSHARED_CHANGE_IGNORED
+#define is_late may_be_hit
+#else
+#define is_late (may_be_hit || unshared[me])
+#endif
+
+#define has_first_turn (me == sees_idle[me])
+#define has_reason (!sees_idle[me] || (gone && !was_out[me]))
+
+#ifdef HOSTS_CHANGE_PLACES
+#define usual_turn (sees_idle[me] && gone && !was_out[me] -> (1 - me) * ROUND : me * LOSERS_WAIT)
+#else
+#define usual_turn (has_first_turn -> (has_reason -> 0 : ROUND) : LOSERS_WAIT)
+#endif
+
+#define late_turn (has_first_turn -> 2 * ROUND : ROUND + LOSERS_WAIT)
+#define turn ((is_late -> late_turn : usual_turn) + was_out[me] * OUTAGE_WAIT)
+
 #ifdef MISSED_TURN_IGNORED
 #define next_turn turn
 #else
@@ -69,7 +83,7 @@ mtype phase[2] = member;
 byte timer[2], lands[2], deaf[2];
 bool on[2] = true, reaches[2] = true, serves[2];
 bool rings = true, outage_over, shared_switch, needless;
-bool arp_passes, handshake_passes, loser_idle, cut_off, reaches_own[2], was_out[2], frozen[2], levels_fail;
+bool arp_passes[2], handshake_passes[2], reaches_own[2], sees_idle[2], unshared[2], was_out[2], frozen[2], levels_fail;
 byte thawed[2], freezes, last_port, lost[2];
 
 inline step(me) {
@@ -102,7 +116,7 @@ inline step(me) {
 #else
             :: phase[me] == asking && reaches[me] ->
 #endif
-                phase[me] = waiting; timer[me] = LAST_LOOK + (goes_first && !may_be_hit -> 0 : next_turn);
+                phase[me] = waiting; timer[me] = LAST_LOOK + (cannot_act && !may_be_hit -> 0 : next_turn);
                 lost[me] = 0
             :: phase[me] == asking && levels_fail && lost[me] < 2 * ROUND -> lost[me]++
             :: else -> was_out[me] = was_out[me] || phase[me] == asking
@@ -143,18 +157,25 @@ inline freeze_or_thaw(host) {
     fi
 }
 
+#define draw(each) if :: skip :: each[0] = true fi; if :: skip :: each[1] = true fi
+
 init {
     atomic {
         serves[0] = true;
         rings = false;
-        if :: skip :: loser_idle = true :: loser_idle = true; cut_off = true fi;
-        if :: skip :: reaches_own[0] = true; reaches_own[1] = true fi;
+        draw(arp_passes);
+#ifdef ACCEPTED_CONNECTION_SUFFICES
+        draw(handshake_passes);
+#endif
+#ifdef SILENT_ARP_SUFFICES
+        draw(reaches_own);
+#endif
+        if :: skip :: sees_idle[0] = true; sees_idle[1] = true fi;
         if
         :: skip
-        :: arp_passes = true
+        :: sees_idle[0] = !sees_idle[0]; unshared[0] = true
+        :: sees_idle[1] = !sees_idle[1]; unshared[1] = true
         :: levels_fail = true
-        :: levels_fail = true; arp_passes = true
-        :: arp_passes = true; handshake_passes = true
         :: rings = true; freezes = 2
         :: reaches[0] = false
         :: reaches[1] = false

@@ -108,10 +108,10 @@ public sealed class TakeoverPolicyTests
         IsLostAfter(30, With(Silent with { Peer = new PeerChange { State = PeerState.Heard } }, self: "c"));
 
     [Fact]
-    public void Loss_BothCoresLive_OneOfThemWaitsLonger()
+    public void Loss_BothCoresLive_BothBeginTheirTurnsTogether()
     {
         IsLostAfter(30, With(Silent with { Peer = Heard }));
-        IsLostAfter(45, With(Silent with { Node = "a", Peer = Heard }, self: "b"));
+        IsLostAfter(30, With(Silent with { Node = "a", Peer = Heard }, self: "b"));
     }
 
     private static void IsLostAfter(int seconds, TakeoverInput input)

@@ -22,7 +22,7 @@ public sealed class TableTests
             "agents/", "attributes/", "audit/", "cleanups/", "deletions/", "drill", "earlier-definitions/",
             "earlier-files/", "events/", "fencing/agents/", "fencing/arbiter", "fencing/devices/", "fencing/grants/",
             "fencing/history/", "fencing/requests/", "fencing/results/", "fencing/shots/", "fencing/targets/",
-            "fencing/worked/", "formation",
+            "fencing/stand-ins", "fencing/worked/", "formation",
             "groups/events/", "groups/heads/", "heartbeat/keys", "highest-removed-id", "history", "leader",
             "member-list", "members/", "moves/", "notify", "objects-guard", "objects/", "obstacles/", "refreshes/",
             "removals/", "renames/", "reports/", "reservations/", "resources/", "restarts/", "not-running/",

@@ -52,7 +52,7 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
             .Aggregate(TimeSpan.Zero, (sum, one) => sum + FencingTimeouts.Of(snapshot, one.Devices[0]).Timeout);
         if (late > TimeSpan.Zero)
         {
-            return snapshot.Cluster.Tolerance + late + ForNextTurn(late);
+            return snapshot.Cluster.Tolerance + late + ForTurn(RivalSign.None, late);
         }
 
         if (fault is DrillFault.PowerCut or DrillFault.PowerCutWithBmc && PowerDevices.AreAllOf(snapshot, level))
@@ -64,20 +64,13 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
             snapshot.Cluster.Tolerance + ForRival(fault), (sum, device) => sum + device.Delay + device.RandomDelay);
     }
 
-    private TimeSpan ForRival(DrillFault fault)
-    {
-        var sign = fault == DrillFault.Freeze ? RivalSign.Frozen
-            : RivalProbe.UsesArp(snapshot) ? RivalSign.Gone
-            : RivalSign.None;
-        return survivor is null || HasArbiter
-            ? TimeSpan.Zero
-            : FenceRace.LastLook(snapshot) + TakeoverPolicy.UsualWait(snapshot, survivor, lost, sign);
-    }
+    private TimeSpan ForRival(DrillFault fault) =>
+        ForTurn(fault == DrillFault.Freeze ? RivalSign.Frozen : RivalSign.Gone, TimeSpan.Zero);
 
-    private TimeSpan ForNextTurn(TimeSpan late) => survivor is null || HasArbiter
+    private TimeSpan ForTurn(RivalSign sign, TimeSpan elapsed) => survivor is null || HasArbiter
         ? TimeSpan.Zero
-        : FenceRace.LastLook(snapshot) + FenceRace.UntilNextTurn(
-            snapshot, survivor, lost, TakeoverPolicy.UsualWait(snapshot, survivor, lost, RivalSign.None), late);
+        : FenceRace.LastLook(snapshot) + TakeoverPolicy.Wait(
+            new(new(), survivor, new(snapshot, lost), Apart: TimeSpan.Zero), sign, DeviceReach.Steady, elapsed);
 
     private TimeSpan? ForWatchdog()
     {

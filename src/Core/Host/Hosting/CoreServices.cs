@@ -57,7 +57,7 @@ internal static class CoreServices
     /// <summary>Registers what only the embedded store needs.</summary>
     public static void AddRaft(IServiceCollection services) => services.AddSingleton<IQuorum, RaftQuorum>()
         .AddSingleton<ArbitratedTakeover>().AddController<TwoNodeTakeover>().AddController<VoterReconciler>()
-        .AddSingleton<UnfinishedRestore>().AddController<SupersessionMonitor>()
+        .AddController<UnsharedChanges>().AddSingleton<UnfinishedRestore>().AddController<SupersessionMonitor>()
         .AddController<DifferingFiles>().AddAlias<IReportSource, DifferingFiles>();
 
     /// <summary>Registers the settings, and the services that are made from them or by hand.</summary>

@@ -2,14 +2,12 @@ using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model;
-using Microkernel.Model.Agents;
-using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Fencing;
 
 /// <summary>
-/// Orders two nodes that have lost each other. A board acts on a request even if its sender is off by then, so the
-/// loser waits until the winner's request must have taken effect (ADR 0061). Pure.
+/// The times that count when two nodes have lost each other. A board acts on a request even if its sender is off by
+/// then, so each node has to know how long the other's request may take (ADR 0011). Pure.
 /// </summary>
 internal static class FenceRace
 {
@@ -36,18 +34,8 @@ internal static class FenceRace
                 ? took.ToTimeSpan()
                 : TimeSpan.Zero));
 
-    /// <summary>What both add after that. It covers the whole turn of a loser that has reached its device.</summary>
-    public static TimeSpan OutageWait(ClusterSnapshot snapshot, string self, string other) => Waits.Longest(
-        PortSpread,
-        Handicap(snapshot, self, other).Duration() + TimeToLand(snapshot, self) + TimeToLand(snapshot, other));
-
-    /// <summary>Whether a loser holds nothing and could take over, so that the two may change places.</summary>
-    public static bool IsIdleLoser(ClusterSnapshot snapshot, string node, string other) =>
-        !Serves(snapshot, node) && Serves(snapshot, other) && Yields(snapshot, node, other)
-        && DelayOf(snapshot, other, device => device.Delay) == TimeSpan.Zero
-        && snapshot.Find(Kind.Node, node)?.Node is { Standby: false, Leave: false, Maintenance: false }
-        && !snapshot.OfKind(Kind.Location)
-            .Any(ban => ban.Location.Node == node && ban.Location.Score <= Scores.MinusInfinity);
+    /// <summary>What a node adds after that. It covers a whole round of one that has reached its device.</summary>
+    public static TimeSpan OutageWait(FenceTurns turns) => Waits.Longest(PortSpread, turns.Round);
 
     /// <summary>
     /// How long after a device has answered the other node must have been heard, if a network has just returned. Linux
@@ -63,53 +51,30 @@ internal static class FenceRace
         return handicap == TimeSpan.Zero ? PriorityFencing.Yields(snapshot, self, other) : handicap > TimeSpan.Zero;
     }
 
-    /// <summary>How long a node waits in addition to the declared delays.</summary>
-    public static TimeSpan ExtraWait(ClusterSnapshot snapshot, string self, string other) =>
-        Yields(snapshot, self, other) && snapshot.FencingLevelsOf(self).Any()
-            ? Waits.Longest(TimeToLand(snapshot, self) - Handicap(snapshot, self, other), TimeSpan.Zero)
-            : TimeSpan.Zero;
+    public static bool HasDelay(ClusterSnapshot snapshot, string node) =>
+        DelayOf(snapshot, node, device => device.Delay) > TimeSpan.Zero;
 
     /// <summary>
-    /// The same for a node that begins late, or at which a request is aimed already. The other does not know that, and
-    /// a core that has restarted may lack the last changes. So it lets a loser's whole turn pass, whoever wins.
+    /// How long after accepting a request a node's devices must have switched it off. One that has never been measured
+    /// may need its whole timeout.
     /// </summary>
-    public static TimeSpan LateWait(ClusterSnapshot snapshot, string self, string other)
+    public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node)
     {
-        if (!snapshot.FencingLevelsOf(self).Any())
-        {
-            return TimeSpan.Zero;
-        }
-
-        var othersWait = Waits.Longest(Handicap(snapshot, other, self), TimeToLand(snapshot, other));
-        return othersWait + TimeToLand(snapshot, self) + ExtraWait(snapshot, self, other);
+        var measured = FenceTrust.LastWorked(snapshot, node)?.Targets ?? [];
+        bool IsUntested(V1.FencingStep step) => !WatchdogFence.IsDevice(snapshot, step.Device)
+            && !measured.Contains(FenceTrust.KeyOf(snapshot, node, step));
+        return snapshot.FencingLevelsOf(node)
+            .Select(level => level.FencingLevel.Devices.Where(IsUntested)
+                .Aggregate(TimeSpan.Zero, (sum, step) => sum + FencingTimeouts.Of(snapshot, step).Timeout))
+            .Append(FenceTrust.SlowestFencing(snapshot, node) * 1.25).Append(SlowDevice).Max();
     }
-
-    /// <summary>
-    /// How long a node still waits that has lost time with a failing device. The turns of the two alternate, and it
-    /// takes the next of its own, because the other cannot know how late it is.
-    /// </summary>
-    public static TimeSpan UntilNextTurn(
-        ClusterSnapshot snapshot, string self, string other, TimeSpan first, TimeSpan lost)
-    {
-        var turn = Waits.Longest(TimeToLand(snapshot, self), TimeToLand(snapshot, other));
-        var round = turn + Waits.Longest(turn, Handicap(snapshot, self, other).Duration());
-        var missed = Math.Max(0, Math.Ceiling((lost - first - AskInterval) / round));
-        return Waits.Longest(first + (missed * round) - lost, TimeSpan.Zero);
-    }
-
-    /// <summary>How long after accepting a request a node's device must have switched it off.</summary>
-    public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node) =>
-        Waits.Longest(SlowDevice, FenceTrust.SlowestFencing(snapshot, node) * 1.25);
-
-    private static bool Serves(ClusterSnapshot snapshot, string node) =>
-        ActiveState.On(snapshot, node).Any(instance => !HostCheck.Is(snapshot.DeclarationOf(instance)?.Resource));
 
     /// <summary>How long after the beginning of the other's turn its request must have switched a node off.</summary>
-    private static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node) =>
+    public static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node) =>
         Skew + TimeToAct(snapshot, node) + DelayOf(snapshot, node, device => device.RandomDelay);
 
     /// <summary>How much later than the other a node fences by the declared delays.</summary>
-    private static TimeSpan Handicap(ClusterSnapshot snapshot, string self, string other) =>
+    public static TimeSpan Handicap(ClusterSnapshot snapshot, string self, string other) =>
         Declared(snapshot, self, other) - Declared(snapshot, other, self);
 
     private static TimeSpan Declared(ClusterSnapshot snapshot, string by, string target) =>

@@ -57,11 +57,12 @@ internal sealed partial class FencingRecorder(
             .Delete(Tables.FenceRequests, node).Delete(Tables.InFlightFencings, node);
         if (switching is not null)
         {
+            var targets = level.FencingLevel.Devices.Select(step => FenceTrust.KeyOf(snapshot, node, step));
             fenced.Put(Tables.FencingWorked, node, new FencingWorkedRecord
             {
                 Time = result.Time,
                 Took = Waits.Longest(switching.Value, FenceTrust.SlowestFencing(snapshot, node)).ToDuration(),
-                Targets = { level.FencingLevel.Devices.Select(step => FenceTrust.KeyOf(snapshot, node, step)) },
+                Targets = { targets.Union(FenceTrust.LastWorked(snapshot, node)?.Targets ?? []) },
             });
         }
 

@@ -20,9 +20,9 @@ internal enum DeviceReach
 
 /// <summary>
 /// One attempt of one of two nodes that have no arbiter. Its wait begins when a level's devices have answered, and it
-/// expires as soon as the other node is no longer lost (ADR 0061).
+/// expires as soon as the other node is no longer lost (ADR 0011).
 /// </summary>
-/// <param name="wait">How long the other may fence first, by what this turn finds and the time it has lost.</param>
+/// <param name="wait">How long the other may fence first, by what this turn finds and the time that has passed.</param>
 /// <param name="isWanted">Whether the other is still lost.</param>
 /// <param name="earlier">The attempt that has failed before this one in the same loss, if any.</param>
 internal sealed class FencingTurn(
@@ -30,6 +30,9 @@ internal sealed class FencingTurn(
     PowerInquiry power, RivalProbe rival, EventRecorder events, TimeProvider time) : FencingDecision(isWanted, time)
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>A timer may fire this much too early.</summary>
+    private static readonly TimeSpan Precision = TimeSpan.FromMilliseconds(50);
 
     /// <summary>By level: when the first of the questions was asked that have had no answer.</summary>
     private readonly Dictionary<FencingLevelSpec, TimeSpan> _askingSince = earlier?._askingSince ?? [];
@@ -85,22 +88,12 @@ internal sealed class FencingTurn(
         }
 
         reach = _origin.Value.FollowsOutage ? DeviceReach.Regained : reach;
-        var sign = answer.Power == Power.On || RivalProbe.UsesArp(snapshot)
-            ? await ListenAsync(snapshot, level.Node, ct)
-            : RivalSign.None;
+        var listens = answer.Power == Power.On || RivalProbe.UsesArp(snapshot);
+        var sign = listens ? await ListenAsync(snapshot, level.Node, ct) : RivalSign.None;
         FollowsOutage = reach == DeviceReach.Regained && sign != RivalSign.Frozen;
-        if (HasExpired || wait(sign, reach, _askedAt - _origin.Value.At) is not { Ticks: > 0 } length)
-        {
-            return answer;
-        }
-
-        events.Record(MembershipEvents.FencingDelayed(level.Node, length, FollowsOutage));
-        var began = Time.Uptime();
-        _waitsUntil = began + length;
-        var isOff = answer.Power == Power.On && await GoesOffAsync(snapshot, level, _waitsUntil, ct);
-        await DelayAsync(isOff ? TimeSpan.Zero : Waits.Longest(WaitLeft, TimeSpan.Zero), ct);
-        _waitsUntil = TimeSpan.Zero;
-        Waited += Time.Uptime() - began;
+        var start = _origin.Value.At + (listens ? FenceRace.LastLook(snapshot) : TimeSpan.Zero);
+        var isOff = await WaitForTurnAsync(
+            snapshot, level, () => wait(sign, reach, Time.Uptime() - start), watches: answer.Power == Power.On, ct);
         return isOff ? answer with { Power = Power.Off } : answer;
     }
 
@@ -116,6 +109,27 @@ internal sealed class FencingTurn(
         }
 
         return false;
+    }
+
+    /// <summary>A node that oversleeps its turn waits for the next. True if the other goes off meanwhile.</summary>
+    private async Task<bool> WaitForTurnAsync(
+        ClusterSnapshot snapshot, FencingLevelSpec level, Func<TimeSpan> timeLeft, bool watches, CancellationToken ct)
+    {
+        var isOff = false;
+        while (!isOff && !HasExpired && timeLeft() is var length && length > Precision)
+        {
+            events.Record(MembershipEvents.FencingDelayed(level.Node, length, FollowsOutage));
+            var began = Time.Uptime();
+            _waitsUntil = began + length;
+            isOff = watches && await GoesOffAsync(snapshot, level, _waitsUntil, ct);
+            await DelayAsync(isOff ? TimeSpan.Zero : Waits.Longest(WaitLeft, TimeSpan.Zero), ct);
+            _waitsUntil = TimeSpan.Zero;
+            Waited += Time.Uptime() - began;
+            // A question that hangs may be why the turn was missed.
+            watches = false;
+        }
+
+        return isOff;
     }
 
     private async Task<RivalSign> ListenAsync(ClusterSnapshot snapshot, string node, CancellationToken ct)

@@ -15,36 +15,33 @@ internal enum RivalSign
     /// <summary>Its kernel answers and its core does not, so it hears this node as soon as it runs again.</summary>
     Frozen,
 
-    /// <summary>It answers ARP on no ring. If it is alive, it finds the same of this node.</summary>
+    /// <summary>It answers ARP on no ring, although this node has a link. It may be alive all the same.</summary>
     Gone,
-
-    /// <summary>The same, but this node has no link on the rings that worked last. So it is probably alive.</summary>
-    CutOff,
 }
 
-/// <summary>Looks for the evidence that shortens the wait of one of two nodes (ADR 0071).</summary>
+/// <summary>Looks for the evidence that shortens the wait of one of two nodes (ADR 0011).</summary>
 internal sealed class RivalProbe(IHostProbe host, MemberDirectory members, PeerTable peers, NodeIdentity self)
     : Controller, IReportSource
 {
     private const int DefaultPort = 7400;
 
-    private bool _probesByArp;
+    private bool _asksArp;
 
     public event Action? Changed;
 
     /// <summary>Both nodes must agree on this, so it is decided while they can talk.</summary>
     public static bool UsesArp(ClusterSnapshot snapshot) =>
-        snapshot.Reports.Count == 2 && snapshot.Reports.Values.All(report => report.ProbesByArp);
+        snapshot.Reports.Count == 2 && snapshot.Reports.Values.All(report => report.AsksArp);
 
-    public void AddTo(NodeReport report) => report.ProbesByArp = _probesByArp;
+    public void AddTo(NodeReport report) => report.AsksArp = _asksArp;
 
     public override void Watch(Triggers on) => on.Change(now => (now.Objects, now.Members));
 
     public override Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        if (SharesRingWithDevices(snapshot) != _probesByArp)
+        if (SharesRingWithDevices(snapshot) != _asksArp)
         {
-            _probesByArp = !_probesByArp;
+            _asksArp = !_asksArp;
             Changed?.Invoke();
         }
 
@@ -64,8 +61,7 @@ internal sealed class RivalProbe(IHostProbe host, MemberDirectory members, PeerT
         await Task.WhenAll(frozen, answers);
 
         return (await frozen).Contains(true) ? RivalSign.Frozen
-            : !UsesArp(snapshot) || (await answers).Contains(true) ? RivalSign.None
-            : HasLostLastLink(snapshot, node) ? RivalSign.CutOff
+            : !UsesArp(snapshot) || (await answers).Contains(true) || HasLostLastLink(snapshot, node) ? RivalSign.None
             : RivalSign.Gone;
     }
 

@@ -20,16 +20,17 @@ internal sealed record TakeoverInput(RaftStatus Status, string Self, NodeEvidenc
 
     public string Other => Evidence.Node;
 
-    /// <summary>Whether this core has had no quorum since it started.</summary>
-    public bool HasRestartedAlone { get; init; }
+    /// <summary>Whether the other may have begun to count its turns before this node could.</summary>
+    public bool BeginsLate { get; init; }
+
+    /// <summary>Earlier states of the store, at one of which the other may still be.</summary>
+    public IReadOnlyList<ClusterSnapshot> UnsharedChanges { get; init; } = [];
 
     /// <summary>Whether this core has lately been frozen for long enough that the other may have fenced it.</summary>
     public bool HasStoodStill { get; init; }
 
     /// <summary>Whether it was leaving, and an operator has asked it to stay since the quorum was lost.</summary>
     public bool HasWithdrawnLeave { get; init; }
-
-    public bool BeginsLate => HasRestartedAlone || HasWithdrawnLeave;
 
     /// <summary>Where this node stands with the arbiter.</summary>
     public TwoNodeState Standing { get; init; }
@@ -131,56 +132,42 @@ internal static class TakeoverPolicy
             return "it is lost, and with it the quorum of two";
         }
 
-        // Two cores that live count the same time, and would power each other off.
-        var yields = MayFenceBack(input) && FenceRace.Yields(input.Snapshot, input.Self, input.Other);
-        return input.Apart >= cluster.CoreTimeout * (yields ? 1.5 : 1)
+        return input.Apart >= cluster.CoreTimeout
             ? $"its core has not worked with this one for {input.Apart.TotalSeconds:F0} s"
             : null;
     }
 
-    /// <summary>How long the other may fence first, apart from the delays of its devices.</summary>
-    public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach, TimeSpan lost)
+    /// <summary>
+    /// How long this node still waits for its turn, apart from the delays of its devices. What it finds only chooses
+    /// among its own turns, unless that shows that the other cannot act.
+    /// </summary>
+    public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach, TimeSpan elapsed)
     {
-        var snapshot = input.Snapshot;
-        var self = input.Self;
-        var other = input.Other;
-        var declared = PriorityFencing.Of(snapshot, self, other);
+        var (snapshot, self, other) = (input.Snapshot, input.Self, input.Other);
         if (!MayFenceBack(input))
         {
-            return Waits.Longest(declared - lost, TimeSpan.Zero);
+            return Waits.Longest(PriorityFencing.Of(snapshot, self, other) - elapsed, TimeSpan.Zero);
         }
 
-        reach = reach == DeviceReach.Steady && lost > FenceRace.AskInterval ? DeviceReach.Unclear : reach;
         var mayBeHit = input.HasStoodStill || IsAimedAt(snapshot, self);
-        if (!input.Evidence.IsHeard && !mayBeHit && GoesFirst(snapshot, self, other, sign, reach))
+        var evidence = input.Evidence.IsHeard || mayBeHit ? RivalSign.None : sign;
+        if (evidence == RivalSign.Frozen)
         {
             return TimeSpan.Zero;
         }
 
-        var turn = Turn(snapshot, self, other, sign, isLate: mayBeHit || input.BeginsLate);
-        var outage = reach == DeviceReach.Regained ? FenceRace.OutageWait(snapshot, self, other) : TimeSpan.Zero;
-        return FenceRace.UntilNextTurn(snapshot, self, other, declared + turn + outage, lost);
+        var turns = FenceTurns.Of(snapshot, self, other);
+        var mayDisagree = input.UnsharedChanges.Any(earlier => FenceTurns.Of(earlier, self, other) != turns);
+        var earliest = mayBeHit || mayDisagree || input.BeginsLate ? turns.OthersEnd
+            : (evidence, reach) is (RivalSign.Gone, DeviceReach.Steady) ? turns.First
+            : turns.Usual;
+        var outage = reach == DeviceReach.Regained ? FenceRace.OutageWait(turns) : TimeSpan.Zero;
+        return turns.WaitFor(earliest, elapsed - outage);
     }
 
-    /// <summary>The same for a survivor to which nothing else has happened.</summary>
-    public static TimeSpan UsualWait(ClusterSnapshot snapshot, string self, string other, RivalSign sign) =>
-        GoesFirst(snapshot, self, other, sign, DeviceReach.Steady)
-            ? TimeSpan.Zero
-            : PriorityFencing.Of(snapshot, self, other) + Turn(snapshot, self, other, sign, isLate: false);
-
-    /// <summary>Where ARP fails, the two change places: the idle node goes first, and the other last.</summary>
-    private static bool GoesFirst(
-        ClusterSnapshot snapshot, string self, string other, RivalSign sign, DeviceReach reach) =>
-        (sign, reach) is (RivalSign.Gone, DeviceReach.Steady)
-            ? FenceRace.IsIdleLoser(snapshot, self, other)
-            : sign == RivalSign.Frozen;
-
-    /// <summary>An idle node that is cut off waits even longer than that, so the one that serves survives.</summary>
-    private static TimeSpan Turn(ClusterSnapshot snapshot, string self, string other, RivalSign sign, bool isLate) =>
-        isLate || (sign is RivalSign.Gone or RivalSign.CutOff && FenceRace.IsIdleLoser(snapshot, other, self))
-            || (sign == RivalSign.CutOff && FenceRace.IsIdleLoser(snapshot, self, other))
-            ? FenceRace.LateWait(snapshot, self, other)
-            : FenceRace.ExtraWait(snapshot, self, other);
+    /// <summary>Whether a node without a quorum is ready to begin its turns at the same moment as the other.</summary>
+    public static bool KeepsTime(TakeoverInput input) =>
+        input.Evidence.Listening is not null && (Objection(input) is null || Restraint(input) is not null);
 
     private static bool IsAimedAt(ClusterSnapshot snapshot, string node) => snapshot.FenceRequests.ContainsKey(node)
         || snapshot.InFlightFencings.ContainsKey(node)

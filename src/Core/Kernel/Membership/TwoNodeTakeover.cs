@@ -23,7 +23,7 @@ internal sealed partial class TwoNodeTakeover(
     IRaftMember raft, NodeIdentity self, MemberDirectory members, PeerTable peers, FencingRecorder fencings,
     ClusterTracker tracker, NodeObserver observer, FencingCoordinator fencing, ArbiterLease lease,
     ArbitratedTakeover arbitrated, PowerInquiry power, RivalProbe rival, PendingLeave leave, EventRecorder events,
-    StateWriter writer, TimeProvider time, ILogger<TwoNodeTakeover> logger) : Controller
+    UnsharedChanges unshared, StateWriter writer, TimeProvider time, ILogger<TwoNodeTakeover> logger) : Controller
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -36,7 +36,7 @@ internal sealed partial class TwoNodeTakeover(
     private readonly TimeApart _apart = new(time, IdleInterval);
     private FencingTurn? _lastTurn;
     private bool _wasReady;
-    private bool _hadQuorum;
+    private bool _hasKeptTime;
     private TimeSpan _nextQuestionAt;
     private TimeSpan? _dueAt;
     private TimeSpan _mayBeHitUntil;
@@ -200,7 +200,6 @@ internal sealed partial class TwoNodeTakeover(
         }
 
         _wasReady = isReady;
-        _hadQuorum |= status.HasQuorum;
         if (status.IsWaitingForOthers)
         {
             await ResumeAsync(ct);
@@ -300,7 +299,7 @@ internal sealed partial class TwoNodeTakeover(
         var needsLease = input.Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease;
         bool IsWanted() => isWanted() && (!needsLease || lease.HeldFor is not null);
         _lastTurn = needsLease ? null : new FencingTurn(
-            (sign, reach, lost) => TakeoverPolicy.Wait(input, sign, reach, lost), isWanted,
+            (sign, reach, elapsed) => TakeoverPolicy.Wait(input, sign, reach, elapsed), isWanted,
             _lastTurn, power, rival, events, time);
         async Task VerifiedAsync(string device)
         {
@@ -356,7 +355,9 @@ internal sealed partial class TwoNodeTakeover(
     /// <summary>The other node and why it is to be fenced; null when it is not.</summary>
     private (string Node, string Reason)? Loss()
     {
-        _apart.Update(raft.Status, Observe()?.Evidence);
+        var known = Observe();
+        _apart.Update(raft.Status, known?.Evidence);
+        _hasKeptTime = raft.Status.HasQuorum || (_hasKeptTime && known is not null && TakeoverPolicy.KeepsTime(known));
         if (Observe() is not { } input || TakeoverPolicy.Loss(input) is not { } reason
             || TakeoverPolicy.Objection(input) is not null)
         {
@@ -378,7 +379,8 @@ internal sealed partial class TwoNodeTakeover(
 
         return new TakeoverInput(status, self.Node, observer.Of(tracker.Current, other), _apart.Elapsed)
         {
-            HasRestartedAlone = !_hadQuorum,
+            BeginsLate = !_hasKeptTime,
+            UnsharedChanges = unshared.Before,
             HasStoodStill = time.Uptime() < _mayBeHitUntil,
             HasWithdrawnLeave = leave.Leaves == false && GracefulLeave.IsWantedOf(tracker.Current, self.Node),
             Standing = lease.Standing,

@@ -77,6 +77,8 @@ internal sealed partial record ClusterSnapshot
 
     public Rows<string, FencingWorkedRecord> FencingWorked => RowsOf(Tables.FencingWorked);
 
+    public StandInsRecord? StandIns => RowOf(Tables.StandIns).Record;
+
     public Rows<string, FenceAgentRecord> FenceAgents
     {
         get => RowsOf(Tables.FenceAgents);

@@ -115,6 +115,8 @@ internal static class Tables
     /// <summary>What two nodes have agreed about their arbiter.</summary>
     public static readonly SingleRow<ArbiterState> Arbiter = new("fencing/arbiter", ArbiterState.Parser);
 
+    public static readonly SingleRow<StandInsRecord> StandIns = new("fencing/stand-ins", StandInsRecord.Parser);
+
     public static readonly SingleRow<MemberListRecord> MemberList =
         new("member-list", MemberListRecord.Parser) { IsInSnapshot = false };
 
@@ -132,6 +134,7 @@ internal static class Tables
         Renames, EarlierFiles, EarlierDefinitions, AgentTraits, FenceRequests, FenceResults, DeviceChecks, FenceAgents,
         InFlightFencings, Grants, FencingHistory, Groups, GroupEvents, Events, ObjectsGuard, Leader, HeartbeatKey,
         Formation, Arbiter, MemberList, HighestRemovedId, History, FenceTargets, FencingWorked, Reservations, Obstacles,
+        StandIns,
     ];
 
     /// <summary>Has the revision, since the end of one restart must not delete the next.</summary>

@@ -105,6 +105,7 @@ internal sealed class LeaderController(
         ct.ThrowIfCancellationRequested();
         executor.Dispatch(plan, snapshot, dispatched, ct);
         await writer.WriteAsync(Restarts.OfSurplus(snapshot, publisher.UnderWayKeys, time.GetUtcNow()), ct);
+        await writer.WriteAsync(StandIns.Update(tracker.Current, plan), ct);
         _rest = (time.Uptime() + (RestFactor * took < RestMax ? RestFactor * took : RestMax), snapshot.Members);
     }
 }

@@ -22,6 +22,9 @@ public sealed record Plan
     /// <summary>Gets why nodes are avoided for their health or for a failure, by node.</summary>
     public IReadOnlyDictionary<string, string> UnhealthyNodes { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
+    /// <summary>Gets the nodes of a pair that could run all that is placed; empty in other clusters.</summary>
+    public IReadOnlyList<string> StandIns { get; init; } = [];
+
     /// <summary>Gets the move requests that are fulfilled and can be deleted.</summary>
     public required IReadOnlyList<RequestedMove> FulfilledMoves { get; init; }
 

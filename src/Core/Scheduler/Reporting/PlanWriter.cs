@@ -36,6 +36,7 @@ internal sealed class PlanWriter(TargetPlacement target)
             Demands = DemandFinder.Find(target),
             UnhealthyNodes = target.State.Nodes.Where(node => node.WhyUnhealthy is not null)
                 .ToDictionary(node => node.Name, node => $"{node.WhyUnhealthy}"),
+            StandIns = StandInFinder.Find(target),
             FulfilledMoves = target.Moves.Fulfilled,
             RecheckAt = target.State.RecheckAt,
             IsProvenBest = target.Model.Problems.TrueForAll(problem => problem.IsProven),

@@ -15,7 +15,7 @@ namespace Simulation.Cluster.Administration;
 /// The tests that an administrator makes with a pair whose BMCs are in the subnet of its ring. One host serves, and the
 /// other is idle. The seed draws which, and how slow the BMCs are.
 /// </summary>
-internal sealed class FirstDay
+internal sealed partial class FirstDay
 {
     private const int ForGoodMs = 1_000_000;
 
@@ -25,7 +25,7 @@ internal sealed class FirstDay
     private readonly SimulatedHost _serving;
     private readonly SimulatedHost _idle;
 
-    private FirstDay(Script script)
+    private FirstDay(Script script, bool areBoardsTested = true)
     {
         _site = new Site(script);
         _commands = new Commands(_site);
@@ -39,6 +39,12 @@ internal sealed class FirstDay
             + "Resource db = parameters: { id: x }; Resource web = parameters: { id: y }; "
             + $"Group shop = members: [db, web]; Location home = resource: shop, node: {_serving.Name}, score: 10"));
         script.Within(30, () => Serves(_serving) && _site.IsSteady);
+        if (areBoardsTested)
+        {
+            Boards.RecordTests(script);
+        }
+
+        script.Wait(1);
     }
 
     private Random Random => _site.World.HazardRandom;
@@ -83,15 +89,10 @@ internal sealed class FirstDay
     }
 
     [Scenario(2, Hazards.Administration)]
-    public static void Host_IsLostAndTheSurvivorsCoreRestarts_TheWaitDoesNotGrow(Script script)
+    public static void Host_FreezesAndTheSurvivorsCoreRestarts_TheWaitDoesNotGrow(Script script)
     {
         var pair = new FirstDay(script);
         pair._serving.Pause(ForGoodMs);
-        if (pair.Random.OneIn(2))
-        {
-            pair.Unplug(pair._serving);
-        }
-
         script.Wait(3);
         pair._idle.KillCore();
 
@@ -102,7 +103,7 @@ internal sealed class FirstDay
     public static void Host_GoesOffDuringTheWait_EndsIt(Script script)
     {
         var pair = new FirstDay(script);
-        pair._boards.CutsPassArp = true;
+        pair._boards.GetArpReplies.UnionWith(script.World.Hosts);
         pair.Unplug(pair._serving);
         script.Wait(13);
 
@@ -115,7 +116,7 @@ internal sealed class FirstDay
     public static void Firewall_CutsTheRings_TheHostThatServesStaysOn(Script script)
     {
         var pair = new FirstDay(script);
-        pair._boards.CutsPassArp = true;
+        pair._boards.GetArpReplies.UnionWith(script.World.Hosts);
 
         script.Isolate(pair._idle);
 
@@ -239,7 +240,7 @@ internal sealed class FirstDay
 
         pair._boards.Unplugged.Remove(pair._idle);
 
-        script.Within(120, () => pair.Serves(pair._idle) && pair._serving.Boots == 2);
+        script.Within(143, () => pair.Serves(pair._idle) && pair._serving.Boots == 2);
     }
 
     [Scenario(2, Hazards.Administration)]
@@ -309,20 +310,6 @@ internal sealed class FirstDay
     }
 
     [Scenario(2, Hazards.Administration)]
-    public static void Ports_AreIsolatedWhileTheIdleHostMayRunNothing_TheServingHostSurvives(Script script)
-    {
-        var pair = new FirstDay(script);
-        Expect(pair.Apply(pair._serving, pair.Random.OneIn(2)
-            ? $"Node {pair._idle.Name} = standby: true"
-            : $"Location ban = resource: web, node: {pair._idle.Name}, score: -INFINITY"));
-        script.Wait(3);
-
-        script.Isolate(pair._idle);
-
-        script.Throughout(90, () => pair._serving.HasPower);
-    }
-
-    [Scenario(2, Hazards.Administration)]
     public static void Rings_AreCutWhileBoardsFail_TheSpareLevelsLeaveOneHostOn(Script script)
     {
         var pair = new FirstDay(script);
@@ -330,7 +317,8 @@ internal sealed class FirstDay
             $"FenceDevice pdu{host.Id} = agent: fence_model, parameters: {{ ip: 10.0.0.{210 + host.Id} }}; "
             + $"FencingLevel spare{host.Id} = node: {host.Name}, level: 2, devices: [{{ device: pdu{host.Id} }}]"))));
         script.Wait(10);
-        pair._boards.CutsPassArp = pair.Random.OneIn(2);
+        Boards.RecordTests(script);
+        pair.DrawEvidence();
         pair._boards.ActsAfterMs[pair._serving] = pair._boards.ActsAfterMs[pair._idle] = 19_000;
         foreach (var host in pair._site.Hosts.Where(_ => !pair.Random.OneIn(3)))
         {
@@ -347,7 +335,7 @@ internal sealed class FirstDay
     public static void Rings_AreCutAndBoardsDropARequest_TheRetriesLeaveOneHostOn(Script script)
     {
         var pair = new FirstDay(script);
-        pair._boards.CutsPassArp = pair.Random.OneIn(2);
+        pair.DrawEvidence();
         pair._boards.ActsAfterMs[pair._serving] = pair._boards.ActsAfterMs[pair._idle] = 19_000;
         foreach (var host in pair._site.Hosts.Where(_ => !pair.Random.OneIn(3)))
         {

@@ -31,8 +31,8 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>The hosts whose board fails to accept its next "off", each after this many milliseconds.</summary>
     public Dictionary<SimulatedHost, int> DropsOffAfterMs { get; } = [];
 
-    /// <summary>Whether the cuts of the network are those of a firewall, and not of cables or ports.</summary>
-    public bool CutsPassArp { get; set; }
+    /// <summary>The hosts whose ARP requests are answered across a cut, as with a firewall or a wrong route.</summary>
+    public HashSet<SimulatedHost> GetArpReplies { get; } = [];
 
     /// <summary>The password that the boards ask for, if any.</summary>
     public string? Password { get; set; }

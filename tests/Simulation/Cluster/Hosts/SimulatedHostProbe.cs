@@ -11,7 +11,8 @@ internal sealed class SimulatedHostProbe(ClusterWorld world, SimulatedHost self,
     public bool HasCarrier(IPAddress own) => !world.Arbiter.WithoutCarrier.Contains(self);
 
     public Task<bool> AnswersArpAsync(IPAddress address, TimeSpan timeout, CancellationToken ct) => Task.FromResult(
-        HostAt(address) is { HasPower: true } host && (Reaches(host) || world.Moods.Boards is { CutsPassArp: true }));
+        HostAt(address) is { HasPower: true } host
+        && (Reaches(host) || world.Moods.Boards?.GetArpReplies.Contains(self) == true));
 
     public async Task<bool> IsFrozenAsync(IPEndPoint listener, TimeSpan timeout, CancellationToken ct)
     {

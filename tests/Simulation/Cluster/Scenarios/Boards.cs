@@ -1,5 +1,8 @@
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
@@ -214,6 +217,7 @@ internal static class Boards
             DeclareDelay(script, world.Hosts[1]);
         }
 
+        RecordTests(script);
         script.Wait(5);
         var first = world.Hosts[0];
         var second = world.Hosts[1];
@@ -221,6 +225,23 @@ internal static class Boards
             ? (world.Moods.Boards, second, first)
             : (world.Moods.Boards, first, second);
     }
+
+    /// <summary>Stores what a test of each device leaves, on a day when they were quick.</summary>
+    internal static void RecordTests(Script script)
+    {
+        foreach (var node in script.World.Hosts.Select(host => host.Name))
+        {
+            script.Ask(script.Leader, core => core.Get<StateWriter>().PutAsync(
+                Tables.FencingWorked, node, QuickTestOf(core.Snapshot, node), core.Process.Ended));
+        }
+    }
+
+    private static Microkernel.Node.V1.FencingWorkedRecord QuickTestOf(ClusterSnapshot snapshot, string node) => new()
+    {
+        Time = new(),
+        Took = TimeSpan.FromSeconds(2).ToDuration(),
+        Targets = { FencingLevels.StepsOf(snapshot, node).Select(step => FenceTrust.KeyOf(snapshot, node, step)) },
+    };
 
     private static void DeclareDelay(Script script, SimulatedHost host)
     {

@@ -1,0 +1,59 @@
+using Microkernel.Kernel.Resources;
+using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
+using Microkernel.Model.Agents;
+
+namespace Microkernel.Kernel.Fencing;
+
+/// <summary>
+/// The moments at which one of two nodes may ask for the other to be switched off, counted from its device's answer.
+/// They follow from the store alone, and each lasts until its request must have taken effect, so the turns of the two
+/// never overlap (ADR 0011). Pure.
+/// </summary>
+/// <param name="First">Its first turn.</param>
+/// <param name="Round">The time from one of its turns to the next.</param>
+/// <param name="IsIdle">Whether it has the first turn only because it is idle, and needs a reason to use it.</param>
+/// <param name="OthersEnd">When the other has had a turn that it would use, whichever order that node has stored.</param>
+internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, bool IsIdle, TimeSpan OthersEnd)
+{
+    /// <summary>For how long after its beginning a turn may still be used.</summary>
+    private static readonly TimeSpan Slack = FenceRace.AskInterval;
+
+    /// <summary>The turn of a node that has found nothing out about the other.</summary>
+    public TimeSpan Usual => IsIdle ? First + Round : First;
+
+    public static FenceTurns Of(ClusterSnapshot snapshot, string self, string other)
+    {
+        var exposure = FenceRace.TimeToLand(snapshot, self);
+        var handicap = FenceRace.Handicap(snapshot, self, other);
+        var turn = Waits.Longest(exposure, FenceRace.TimeToLand(snapshot, other));
+        var round = turn + Waits.Longest(turn, handicap.Duration());
+        var declared = PriorityFencing.Of(snapshot, self, other);
+        if (!snapshot.FencingLevelsOf(self).Any())
+        {
+            return new(declared, round, IsIdle: false, OthersEnd: TimeSpan.Zero);
+        }
+
+        var isIdle = GoesAheadAsIdle(snapshot, self, other);
+        var first = isIdle ? TimeSpan.Zero
+            : GoesAheadAsIdle(snapshot, other, self) ? exposure
+            : FenceRace.Yields(snapshot, self, other) ? declared + Waits.Longest(exposure - handicap, TimeSpan.Zero)
+            : declared;
+        return new(first, round, isIdle, RivalProbe.UsesArp(snapshot) ? round + exposure : round);
+    }
+
+    /// <summary>How long the node still waits for the first of its turns that begins no earlier than a time.</summary>
+    public TimeSpan WaitFor(TimeSpan earliest, TimeSpan elapsed)
+    {
+        var skipped = Math.Max(0, Math.Ceiling((Waits.Longest(earliest, elapsed - Slack) - First) / Round));
+        return Waits.Longest(First + (skipped * Round) - elapsed, TimeSpan.Zero);
+    }
+
+    private static bool GoesAheadAsIdle(ClusterSnapshot snapshot, string node, string other) =>
+        RivalProbe.UsesArp(snapshot) && snapshot.StandIns?.Nodes.Contains(node) == true
+        && !Serves(snapshot, node) && Serves(snapshot, other) && FenceRace.Yields(snapshot, node, other)
+        && !FenceRace.HasDelay(snapshot, node) && !FenceRace.HasDelay(snapshot, other);
+
+    private static bool Serves(ClusterSnapshot snapshot, string node) =>
+        ActiveState.On(snapshot, node).Any(instance => !HostCheck.Is(snapshot.DeclarationOf(instance)?.Resource));
+}
