@@ -76,6 +76,21 @@ public sealed class QuorumLossStopsTests
         Assert.Equal("Stop guest, Demote disk", Orders(snapshot, "disk", "guest"));
     }
 
+    [Theory]
+    [InlineData("Mandatory", "Stop agent, Stop cache")]
+    [InlineData("Optional", "Stop cache")]
+    public void Resource_ThatNeedsNoQuorum_StopsOnlyWithWhatItRequires(string kind, string orders)
+    {
+        var snapshot = Snapshots.Online("a").Resources("cache").Declare(
+            $$"""
+            { kind: Resource, metadata: { name: agent }, spec: { agent: "ocf:test:any", requires: Nothing } }
+            ---
+            { kind: Order, metadata: { name: cache-first }, spec: { first: cache, then: agent, kind: {{kind}} } }
+            """).Run("a", "cache", "agent");
+
+        Assert.Equal(orders, Orders(snapshot, "cache", "agent"));
+    }
+
     private static string Orders(ClusterSnapshot snapshot, params string[] active) => string.Join(
         ", ",
         QuorumLossStops.Of(snapshot, "a", [.. active.Select(name => (name, snapshot.Resources[new("a", name)]))])

@@ -84,6 +84,7 @@ internal sealed class LoneRecovery(
         var active = local.MaybeActive();
         var down = active.Where(one => one.Record.State != RecordedState.Started).Select(one => one.Resource).ToList();
         var sequence = StopSequence.Sort(snapshot, active);
+        var requirementsOf = StopSequence.Requirements(snapshot, sequence.Except(down));
         foreach (var failed in down.Where(IsDue).Where(one => !down.Exists(other => StandsOn(one, other))))
         {
             var (count, _) = _attempts.GetValueOrDefault(failed);
@@ -96,8 +97,7 @@ internal sealed class LoneRecovery(
             }
         }
 
-        bool StandsOn(string one, string other) =>
-            StopSequence.Below(snapshot, active, [one]).Contains(InstanceNames.ResourceOf(other));
+        bool StandsOn(string one, string other) => requirementsOf(one).Contains(InstanceNames.ResourceOf(other));
     }
 
     private bool IsDue(string instance) => time.Uptime() >= _attempts.GetValueOrDefault(instance).NotBefore;

@@ -12,7 +12,7 @@ internal static class QuorumLossStops
     /// <summary>
     /// The actions that are left, the next one first. What is not managed stays, as does what failed to stop, and with
     /// them all that they depend on. Where the policy is to demote, unpromoted instances stay too, unless something
-    /// below them stops; so does what requires nothing.
+    /// that they require stops; so does what requires nothing.
     /// </summary>
     /// <param name="snapshot">What the node last knew of the store.</param>
     /// <param name="node">The node.</param>
@@ -25,6 +25,7 @@ internal static class QuorumLossStops
             || !snapshot.IsManagedOn(pair.Key, node))
             .Select(pair => pair.Key).ToHashSet();
         var needed = StopSequence.Below(snapshot, active, stay);
+        var requirementsOf = StopSequence.Requirements(snapshot, running: stay.Where(IsStarted));
         var actions = new List<ExecuteRequest>();
         var stopped = new HashSet<string>();
         var ended = new HashSet<string>();
@@ -37,8 +38,7 @@ internal static class QuorumLossStops
                 continue;
             }
 
-            if (NeedsNoQuorum(snapshot, node, instance)
-                && !StopSequence.Below(snapshot, active, [instance]).Overlaps(ended))
+            if (NeedsNoQuorum(snapshot, node, instance) && !requirementsOf(instance).Overlaps(ended))
             {
                 continue;
             }
@@ -46,7 +46,7 @@ internal static class QuorumLossStops
             var isOnlyDemoted = snapshot.Cluster.NoQuorumPolicy == NoQuorumPolicy.Demote
                 && record.State == RecordedState.Started &&
                 snapshot.CloneOf(resource)?.Promotable is not null
-                && !StopSequence.Below(snapshot, active, [instance]).Overlaps(stopped);
+                && !requirementsOf(instance).Overlaps(stopped);
             if (!isOnlyDemoted)
             {
                 stopped.Add(resource);
@@ -63,6 +63,8 @@ internal static class QuorumLossStops
         }
         actions.Reverse();
         return actions;
+
+        bool IsStarted(string instance) => records[instance].State == RecordedState.Started;
     }
 
     /// <summary>

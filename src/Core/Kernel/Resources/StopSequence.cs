@@ -1,4 +1,5 @@
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Kernel.Resources;
@@ -36,12 +37,28 @@ internal static class StopSequence
         return [.. Enumerable.Reverse(finished).SelectMany(resource => instances[resource])];
     }
 
-    /// <summary>All resources that some instances depend on, also by way of others.</summary>
+    /// <summary>All resources that stop after some instances, also by way of others.</summary>
     public static IReadOnlySet<string> Below(
         ClusterSnapshot snapshot, IReadOnlyList<(string Resource, ResourceRecord Record)> active,
-        IEnumerable<string> instances)
+        IEnumerable<string> instances) => Reached(DependenciesOf(snapshot, active), instances);
+
+    /// <summary>
+    /// Gives for an instance all resources that take it down with them, also by way of others. As for a leader, only
+    /// what is declared now counts.
+    /// </summary>
+    /// <param name="snapshot">The store.</param>
+    /// <param name="running">The instances that can stand in for others of their set.</param>
+    public static Func<string, IReadOnlySet<string>> Requirements(ClusterSnapshot snapshot, IEnumerable<string> running)
     {
-        var below = DependenciesOf(snapshot, active);
+        var required = ResourceDependencies.Required(
+            [.. snapshot.OfKind(V1.Object.SpecOneofCase.Group)],
+            snapshot.Planned.Select(found => found.Order).OfType<V1.OrderSpec>(),
+            running.Select(InstanceNames.ResourceOf).ToHashSet());
+        return instance => Reached(resource => required[resource], [instance]);
+    }
+
+    private static HashSet<string> Reached(Func<string, IEnumerable<string>> below, IEnumerable<string> instances)
+    {
         var found = new HashSet<string>();
         var next = new Stack<string>(instances.Select(InstanceNames.ResourceOf));
         while (next.TryPop(out var resource))
