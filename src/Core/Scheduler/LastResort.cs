@@ -9,6 +9,7 @@ namespace Microkernel.Scheduling;
 /// <summary>
 /// Decides whether a node that answers is fenced for a failed stop, by comparing the outcomes with and without that
 /// (ADR 0070). The fencing must let the blocked resource run elsewhere, and must leave nothing else without a place.
+/// No node is drained for a fencing that is known to fail.
 /// </summary>
 internal static class LastResort
 {
@@ -32,6 +33,12 @@ internal static class LastResort
             if (state.Resources.Find(resource => Loses(resource, blocked.Target, fenced.Target)) is { } lost)
             {
                 spared ??= new(node.Index, Reprieve: new Reason(ReasonKind.NoTakeover, lost.Name));
+                continue;
+            }
+
+            if (node.Seen.FencingObstacle is { Length: > 0 } obstacle)
+            {
+                spared ??= new(node.Index, Reprieve: new Reason(ReasonKind.CannotBeFenced) { Text = obstacle });
                 continue;
             }
 

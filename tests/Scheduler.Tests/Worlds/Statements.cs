@@ -16,7 +16,7 @@ internal sealed class Statements(World world)
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
         "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly",
         "shut-out", "role-unknown", "claimed", "noncritical", "needs-no-fencing", "avoided", "fence-requested",
-        "last-resort",
+        "last-resort", "unfenceable",
     ];
 
     public void Do(string[] words)
@@ -180,6 +180,7 @@ internal sealed class Statements(World world)
             Unfenced = !options.Remove("shut-out"),
             FenceUnderWay = options.Remove("fencing"),
             FenceRequested = options.Remove("fence-requested"),
+            FencingObstacle = options.Remove("unfenceable") ? "it has no fence device" : "",
             Avoided = avoided,
             Capacity = options.Remove("memory", out var memory)
                 ? new Dictionary<string, int> { ["memory"] = Score(memory) }

@@ -29,6 +29,11 @@ internal sealed class FencingLevels(
         && !MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
             .Any(one => one.Node == node && one.Level.FencingLevel.Devices[one.Index].Equals(step));
 
+    /// <summary>The levels that a fencing leaves out, each with a device that is to blame.</summary>
+    public static IEnumerable<(Object Level, string Device, string Reason)> Unusable(ClusterSnapshot snapshot) =>
+        MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
+            .Select(step => (step.Level, step.Device, step.Reason)).Concat(FenceTrust.Distrusted(snapshot));
+
     public static string DevicesOf(Object level) =>
         string.Join(" and ", level.FencingLevel.Devices.Select(step => step.Device));
 
@@ -41,8 +46,7 @@ internal sealed class FencingLevels(
         ClusterSnapshot snapshot, FencingRequest request, List<FenceShot> shots, CancellationToken ct)
     {
         var node = request.Node;
-        var unusable = MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
-            .Select(step => (step.Level, step.Device, step.Reason)).Concat(FenceTrust.Distrusted(snapshot)).ToList();
+        var unusable = Unusable(snapshot).ToList();
         var arbiter = request.IsWanted is null ? null : ArbiterPolicy.LevelOf(snapshot, node, BuiltInDevices.Arbiter);
         var seen = power.SawOn(node) ? Power.On : Power.Unknown;
         // A BMC that has died with its host takes minutes to fail, while the PDU has already answered.

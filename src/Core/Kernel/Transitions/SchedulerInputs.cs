@@ -142,6 +142,9 @@ internal sealed class SchedulerInputs
             Capacity = NodeAttributes.CapacityOf(node, attributes),
             Unfenced = !UnfencingPolicy.Missing(snapshot, name).Any(),
             FenceRequested = snapshot.FenceRequests.ContainsKey(name),
+            FencingObstacle = snapshot.Resources.NotableOn(name).Any(one => one.Value.State == RecordedState.StopFailed)
+                ? FencingObstacle.Of(snapshot, name)
+                : "",
             Reserved = Reservations.On(snapshot, name),
             FenceUnderWay = underWay.GetValueOrDefault("", NoActions)
                 .Contains(new ActionKey(ActionKind.Fence, name, "")),

@@ -43,6 +43,7 @@ public static class PlanInputReader
         Unfenced = node.Unfenced,
         FenceUnderWay = node.FenceUnderWay,
         FenceRequested = node.FenceRequested,
+        FencingObstacle = node.FencingObstacle,
         Avoided = node.Avoided,
         Reserved = node.Reserved,
         Attributes = node.Attributes,

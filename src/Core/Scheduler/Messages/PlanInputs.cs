@@ -61,6 +61,7 @@ public static class PlanInputs
         Unfenced = node.Unfenced,
         FenceUnderWay = node.FenceUnderWay,
         FenceRequested = node.FenceRequested,
+        FencingObstacle = node.FencingObstacle,
         Avoided = { node.Avoided.ToDictionary() },
         Reserved = { node.Reserved.ToDictionary() },
         Attributes = { node.Attributes.ToDictionary() },

@@ -49,6 +49,9 @@ public sealed record NodeObservation
     /// <summary>Gets whether its fencing was requested, which maintenance does not hold back.</summary>
     public bool FenceRequested { get; init; }
 
+    /// <summary>Gets why its fencing is known to fail, if a stop has failed there; otherwise it is empty.</summary>
+    public string FencingObstacle { get; init; } = "";
+
     /// <summary>Gets the instances that start nowhere during its maintenance; true where a role waits too.</summary>
     public IReadOnlyDictionary<string, bool> Reserved { get; init; } = ReadOnlyDictionary<string, bool>.Empty;
 

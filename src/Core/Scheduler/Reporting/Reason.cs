@@ -50,7 +50,7 @@ internal enum ReasonKind
     // Of failures.
     Failed, Doubtful, FailureFences, FailureCausesStandby, FailureStops, FailureBlocks, HasCostANode, FailedAndPinned,
     Unfit, Threshold, LastResort, DrainedForFencing, DrainComesFirst, NoTakeover, NoGain, NotWantedElsewhere,
-    NeverRan,
+    NeverRan, CannotBeFenced,
     FailedHardOnNode, FailedFatally, StartFailureIsFatal, StartRetriedLater, PromotionRetriedLater, ActiveTwice,
     MigrationInterrupted,
 

@@ -84,6 +84,7 @@ internal static class ReasonText
         ReasonKind.DrainedForFencing => $"{r.Node} is about to be fenced, because {r.Resource} failed to stop there",
         ReasonKind.DrainComesFirst => "its other services move away first",
         ReasonKind.NoTakeover => $"no other node could take {r.Resource} over",
+        ReasonKind.CannotBeFenced => r.Text,
         ReasonKind.NoGain => "that would not bring the resource back on another node",
         ReasonKind.NotWantedElsewhere => "the resource is not to run anywhere else",
         ReasonKind.NeverRan => "the resource has not been seen running there",

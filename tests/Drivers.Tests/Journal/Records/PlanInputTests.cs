@@ -40,6 +40,7 @@ public class PlanInputTests
             Unfenced = true,
             FenceUnderWay = true,
             FenceRequested = true,
+            FencingObstacle = "it has no fence device",
             Reserved = new Dictionary<string, bool> { ["db"] = true },
             Avoided = new Dictionary<string, string> { [""] = "may lose its power" },
             Resources =
