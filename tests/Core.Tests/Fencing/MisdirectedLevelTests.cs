@@ -43,11 +43,14 @@ public sealed class MisdirectedLevelTests
     {
         await using var bench = await DriverBench.StartAsync();
         using var metrics = new DriverMetrics(bench.Host);
-        var dispatcher = new FenceDeviceDispatcher(
-            await ShooterAsync(bench, metrics), watchdog: null!, new(), nodes: null!, Self, TimeProvider.System);
-
         var time = TimeProvider.System;
-        var level = await new FencingLevels(dispatcher, new(null!), new(new PeerTable(time), time), new Random(1), time)
+        var peers = new PeerTable(time);
+        var devices = await ShooterAsync(bench, metrics);
+        var credibility = new DeviceCredibility(devices, new(bench.Host, tracker: null!, writer: null!, time), peers);
+        var dispatcher =
+            new FenceDeviceDispatcher(devices, watchdog: null!, new(), nodes: null!, credibility, Self, time);
+
+        var level = await new FencingLevels(dispatcher, new(devices, credibility), new(peers, time), new(1), time)
             .TakePowerAsync(Stored, new FencingRequest(lost, "a test", new LeaderToken(1, 1)), [], Cancel);
 
         Assert.Equal([lost], _cloud.SwitchedOff);
@@ -98,7 +101,7 @@ public sealed class MisdirectedLevelTests
         public ConcurrentQueue<string> SwitchedOff { get; } = [];
 
         public ValueTask<Agent> DescribeAsync(CancellationToken cancellationToken) =>
-            ValueTask.FromResult(new Agent { Name = Name });
+            ValueTask.FromResult(new Agent { Name = Name, Actions = { new AgentAction { Name = "off" } } });
 
         public Task<FenceResult> FenceAsync(FenceOperation operation, CancellationToken cancellationToken)
         {

@@ -196,6 +196,8 @@ internal sealed class NodeRemoval(
         changes.Add(Tables.Removals.Delete(node));
         changes.Add(Tables.FenceRequests.Delete(node));
         changes.Add(Tables.FenceResults.Delete(node));
+        changes.Add(Tables.FenceTargets.DeleteAllOf(node));
+        changes.Add(Tables.FencingWorked.Delete(node));
         changes.Add(ApiTables.Trust.Delete(node));
         changes.Add(Tables.Resources.DeleteAllOf(node));
         changes.Add(Tables.NotRunning.Delete(node));

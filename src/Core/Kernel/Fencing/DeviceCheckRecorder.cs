@@ -54,8 +54,12 @@ internal sealed class DeviceCheckRecorder(
             return;
         }
 
+        // The record of a node that has just joined keeps changing, and its devices must not wait for another check.
+        var isSameCore = (target with { Snapshot = tracker.Current }) is { MustBeOn: true } now
+            && now.Incarnation == target.Incarnation;
+        var basis = !saidOff && isSameCore ? tracker.Current : target.Snapshot;
         var record = new FenceTargetRecord { SaidOff = saidOff, Since = time.GetUtcNow().ToTimestamp() };
-        var change = new Transaction().IfUnchanged(Tables.Members, target.Node, target.Snapshot);
+        var change = new Transaction().IfUnchanged(Tables.Members, target.Node, basis);
         await writer.CommitAndWaitAsync(change.Put(Tables.FenceTargets, key, record), ct);
     }
 

@@ -20,7 +20,17 @@ internal sealed class FenceAgentMetadataStore(
     /// <summary>Asks this node's driver for an agent, by its name without the class; without an answer nothing
     /// changes.</summary>
     /// <returns>Its description, which is empty without a driver or the agent; null if the agent gives none.</returns>
-    public async Task<Agent?> LearnAsync(string agent, CancellationToken ct)
+    public Task<Agent?> LearnAsync(string agent, CancellationToken ct) => DescribeAsync(agent, keeps: true, ct);
+
+    /// <summary>
+    /// False for an agent that describes no action "status", or does not describe itself and so is run only to fence.
+    /// It needs no quorum.
+    /// </summary>
+    public async Task<bool> HasStatusAsync(string agent, CancellationToken ct) =>
+        await DescribeAsync(agent, keeps: false, ct) is { Actions: var actions }
+        && (actions.Count == 0 || actions.Any(action => action.Name == "status"));
+
+    private async Task<Agent?> DescribeAsync(string agent, bool keeps, CancellationToken ct)
     {
         if (drivers.Active(Capability.Fencing) is not { } driver)
         {
@@ -32,13 +42,15 @@ internal sealed class FenceAgentMetadataStore(
             var answer = await driver.Control.DescribeAgentAsync(
                 new DescribeAgentRequest { Agent = "fence:" + agent }, deadline: time.DeadlineAfter(CallTimeout),
                 cancellationToken: ct);
-            await KeepAsync(agent, answer.Agent, ct);
+            await (keeps ? KeepAsync(agent, answer.Agent, ct) : Task.CompletedTask);
             return answer.Agent;
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
-            // It is asked again with the next check of the device.
-            return e.StatusCode is StatusCode.FailedPrecondition or StatusCode.DeadlineExceeded ? null : new Agent();
+            // It is asked again with the next check of the device. One that is only slow may well have a status.
+            var givesNone = e.StatusCode == StatusCode.FailedPrecondition
+                || (keeps && e.StatusCode == StatusCode.DeadlineExceeded);
+            return givesNone ? null : new Agent();
         }
     }
 

@@ -12,7 +12,7 @@ namespace Microkernel.Kernel.Fencing;
 /// <summary>Runs one action of a fence device for the leader, on this node or on another.</summary>
 internal sealed class FenceDeviceDispatcher(
     FenceDeviceClient deviceClient, WatchdogFence watchdog, UnfencedDevices unfenced, INodeClients nodes,
-    NodeIdentity self, TimeProvider time)
+    DeviceCredibility credibility, NodeIdentity self, TimeProvider time)
 {
     /// <summary>Switches a node off or on by a step of a level. A failure is a result, never an exception.</summary>
     /// <remarks>Unless the caller names a node, the agent runs on this one or, without a driver, on another.</remarks>
@@ -69,6 +69,11 @@ internal sealed class FenceDeviceDispatcher(
         var token = new FencingToken { Term = request.Term, Step = request.Step };
         if (!request.PowerOn)
         {
+            if (await credibility.FindObjectionAsync(snapshot, request.Target, step, ct) is { } objection)
+            {
+                return new ShootResponse { Reason = $"not used: {objection}" };
+            }
+
             return ResponseOf(await deviceClient.TakeAsync(
                 snapshot, request.Target, step, request.OperationId, token, ct, request.EndsWithCall));
         }

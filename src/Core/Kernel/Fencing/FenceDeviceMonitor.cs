@@ -25,7 +25,7 @@ internal sealed class FenceDeviceMonitor(
 
     public override TimeSpan RetryInterval => TimeSpan.FromSeconds(1);
 
-    public override void Watch(Triggers on) => on.Change(now => (now.Members, now.Objects))
+    public override void Watch(Triggers on) => on.Change(now => (now.Members, now.Objects, now.AgentTraits))
         .Event(wake => check.Checked += wake, wake => check.Checked -= wake);
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)

@@ -8,19 +8,23 @@ using Object = Microkernel.V1.Object;
 
 namespace Microkernel.Kernel.Fencing;
 
-/// <summary>
-/// A target that has called a running node off proves nothing until it has said "on". One that was never asked is
-/// trusted. Pure.
-/// </summary>
+/// <summary>What each target has said of its running node. It proves nothing before it says "on". Pure.</summary>
 internal static class FenceTrust
 {
     /// <summary>Names what a step switches. Another address or outlet changes it; another timeout does not.</summary>
     public static string KeyOf(ClusterSnapshot snapshot, string node, FencingStep step)
     {
-        var device = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice ?? new();
+        var device = SpecOf(snapshot, step);
         var target = FenceTarget.Of(device, step, node, snapshot.Agents)?.Identity ?? $"{step.Device} {device.Agent}";
         return $"{node}/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(target)), 0, 8)}";
     }
+
+    public static FenceDeviceSpec SpecOf(ClusterSnapshot snapshot, FencingStep step) =>
+        snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice ?? new();
+
+    /// <summary>Whether a step's proof is its word on the power: storage and a trusted agent have their own.</summary>
+    public static bool RestsOnPower(ClusterSnapshot snapshot, FencingStep step) =>
+        !SpecOf(snapshot, step).TrustAgent && !UnfencingPolicy.IsNeeded(snapshot, step.Device);
 
     public static bool IsLost(ClusterSnapshot snapshot, string node, FencingStep step) =>
         snapshot.FenceTargets.GetValueOrDefault(KeyOf(snapshot, node, step)) is { SaidOff: true };

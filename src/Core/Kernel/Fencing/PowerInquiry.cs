@@ -8,7 +8,7 @@ namespace Microkernel.Kernel.Fencing;
 /// Asks a silent node's fence devices whether it is off. It switches nothing. A spare device may name an outlet that
 /// is no longer the node's, so one "on" outweighs every "off".
 /// </summary>
-internal sealed class PowerInquiry(FenceDeviceClient devices)
+internal sealed class PowerInquiry(FenceDeviceClient devices, DeviceCredibility credibility)
 {
     /// <summary>For a device that has just failed, and may be dead.</summary>
     private static readonly TimeSpan ObjectionTimeout = TimeSpan.FromSeconds(20);
@@ -81,10 +81,9 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
     {
         var answers = await Task.WhenAll(level.Devices.Select(async step =>
         {
-            var (power, reason) = await devices.AskAsync(snapshot, level.Node, step, ct, limit);
+            var (power, reason) = await AskStepAsync(snapshot, level.Node, step, limit, ct);
             // These can fence even though their status fails.
-            var needsNone = UnfencingPolicy.IsNeeded(snapshot, step.Device)
-                || snapshot.Find(V1.Object.SpecOneofCase.FenceDevice, step.Device) is { FenceDevice.TrustAgent: true };
+            var needsNone = !FenceTrust.RestsOnPower(snapshot, step);
             return (Power: power == Power.Unknown && needsNone ? Power.HasNoStatus : power, step.Device, reason);
         }));
         return answers.MinBy(answer => answer.Power);
@@ -112,7 +111,17 @@ internal sealed class PowerInquiry(FenceDeviceClient devices)
         ClusterSnapshot snapshot, string node, Answers answers, TimeSpan timeout, CancellationToken ct) =>
         Task.WhenAll(FencingLevels.StepsOf(snapshot, node).Where(step => !FenceTrust.IsLost(snapshot, node, step))
             .Select(async step =>
-                answers.Take(step, (await devices.AskAsync(snapshot, node, step, ct, timeout)).Power)));
+                answers.Take(step, (await AskStepAsync(snapshot, node, step, timeout, ct)).Power)));
+
+    /// <summary>An "off" that does not count is no answer.</summary>
+    private async Task<(Power Power, string Reason)> AskStepAsync(
+        ClusterSnapshot snapshot, string node, V1.FencingStep step, TimeSpan? limit, CancellationToken ct)
+    {
+        var answer = await devices.AskAsync(snapshot, node, step, ct, limit);
+        return answer.Power != Power.Off || await credibility.IsCredibleAsync(snapshot, node, step, ct)
+            ? answer
+            : (Power.Unknown, $"its \"off\" proves nothing: {DeviceCredibility.Reason(node)}");
+    }
 
     /// <summary>What each device has said last during one silence.</summary>
     private sealed class Answers
