@@ -30,7 +30,10 @@ internal static class ResourceGauges
             resource => [new(resource.Verdict.Planned ? 1 : 0, Name(resource))]);
         // Labels: resource, node.
         Add("microkernel_resource_active", "1 for each node that a resource is active on.",
-            resource => resource.Nodes.Select(node => new Measurement<int>(1, Name(resource), new("node", node))));
+            resource => resource.Instances
+                .Where(one => one.State != RunState.Starting && !ResourceJudge.IsUnknown(one))
+                .DistinctBy(one => one.Node)
+                .Select(one => new Measurement<int>(1, Name(resource), new("node", one.Node))));
         // Labels: resource.
         Add(
             "microkernel_resource_up",

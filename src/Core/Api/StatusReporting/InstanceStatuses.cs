@@ -50,7 +50,8 @@ internal static class InstanceStatuses
                 MigratingTo = record.MigratedTo,
                 NotWatchedSince = monitoring.GapSince(at.Node, record.Agent) ?? record.NotWatchedSince,
                 Unconfirmed = state == RunState.Started
-                    && (record.State == RecordedState.Unspecified || !Claims.IsCurrent(snapshot, at, record)),
+                    ? record.State == RecordedState.Unspecified || !Claims.IsCurrent(snapshot, at, record)
+                    : HasInconclusiveProbe(record),
             };
             if (NodeAttributes.PromotionScoreAt(snapshot, at) is { } score)
             {
@@ -70,6 +71,11 @@ internal static class InstanceStatuses
         && record is { Unfinished: { } unfinished, State: not (RecordedState.Failed or RecordedState.StopFailed) }
             ? ActionKindMap.Of(unfinished.Order).Planned
             : null;
+
+    private static bool HasInconclusiveProbe(ResourceRecord record) => record.Unconfirmed
+        || (record is { State: RecordedState.Failed, LastFailure: { } failure }
+            && failure.Operation == ResourceOutcome.Name(Order.Probe)
+            && (Driver.V1.Outcome)failure.Outcome == Driver.V1.Outcome.TimedOut);
 
     /// <summary>The state of an instance; null where there is none.</summary>
     private static RunState? StateOf(

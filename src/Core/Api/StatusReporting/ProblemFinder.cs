@@ -1,4 +1,5 @@
 using Microkernel.Api.Problems;
+using Microkernel.Api.Verdicts;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
@@ -260,7 +261,8 @@ internal static class ProblemFinder
         foreach (var copies in resource.Instances.Where(one => !resource.Cloned || one.Name != resource.Name)
             .GroupBy(one => one.Name).Where(copies => copies.All(one => one.MigratingTo.Length == 0)))
         {
-            var nodes = copies.Where(one => one.State != RunState.Starting).Select(one => one.Node).ToList();
+            var nodes = copies.Where(one => one.State != RunState.Starting && !ResourceJudge.IsUnknown(one))
+                .Select(one => one.Node).ToList();
 
             // Of a node that joins there is only what it ran before it was lost.
             if (nodes.Count > 1

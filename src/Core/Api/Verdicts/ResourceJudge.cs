@@ -91,7 +91,7 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
     private (Availability, string) WithoutService(ResourceStatus resource, Demand demand, bool hasReplica)
     {
         var doubt = resource.Instances
-            .Where(one => one.State == RunState.Unclean || Runs(one))
+            .Where(one => one.State == RunState.Unclean || Runs(one) || IsUnknown(one))
             .Where(one => demand.Promoted == 0 || one.Promoted || one.Unconfirmed)
             .Select(Doubt).OfType<string>().FirstOrDefault()
             ?? (BrokenOffMigrations.Contains(resource.Name) ? "it has yet to be found after a failed migration" : null);
@@ -130,11 +130,16 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
     public static bool Runs(InstanceStatus instance) =>
         instance.State is RunState.Started or RunState.Migrating or RunState.Promoting or RunState.Demoting;
 
+    /// <summary>Whether a probe could not find out if an instance is active.</summary>
+    public static bool IsUnknown(InstanceStatus instance) =>
+        instance is { Unconfirmed: true, State: not RunState.Started };
+
     /// <summary>Why an observation is not fresh; null where it is.</summary>
     private static string? Doubt(InstanceStatus instance) => instance switch
     {
         { State: RunState.Unclean } => $"it ran on {instance.Node}, which is lost",
         { NotWatchedSince: not null } => $"it is not monitored on {instance.Node}",
+        _ when IsUnknown(instance) => $"a probe on {instance.Node} could not find out whether it is active",
         { Unconfirmed: true } => $"it has yet to be probed on {instance.Node}",
         _ => null,
     };
