@@ -38,6 +38,23 @@ public sealed class WatchdogCheckTests : IDisposable
         Assert.Contains("watchdog (IPMI)", Look("node: a").Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("IPMI", "fence_ipmilan", true)]
+    [InlineData("HPE iLO2+ HW Watchdog Timer", "fence_redfish", true)]
+    [InlineData("iTCO_wdt", "fence_ipmilan", false)]
+    [InlineData("IPMI", "fence_apc_snmp", false)]
+    public void LookBeside_WatchdogAndFenceDevice_WarnsIfBothAreTheBmc(string identity, string agent, bool warns)
+    {
+        Write("sys/class/watchdog/watchdog0/identity", identity);
+        Write("dev/watchdog", "");
+        Write("microkerneld.yaml", "watchdog: /dev/watchdog");
+        var device = new V1.Object { Metadata = new() { Name = "bmc" }, FenceDevice = new() { Agent = agent } };
+
+        var findings = WatchdogCheck.LookBeside(NodeSettings.Read($"{_root}/microkerneld.yaml"), [device], _root);
+
+        Assert.Equal(warns, findings.Any(finding => finding.Severity == Severity.Warning));
+    }
+
     private Finding Look(string settings)
     {
         Write("dev/watchdog", "");

@@ -20,12 +20,16 @@ internal static class HostChecks
         var resources = status is { Quorate: true }
             ? await DeclaredObjects.ListAsync(session, "Resource", cancellation)
             : [];
+        var devices = status is { Quorate: true } && settings.Watchdog.Length > 0
+            ? await FenceDevicesAsync(session, status.Node, cancellation)
+            : [];
         return
         [
             .. ToolCheck.Look(), .. ModuleCheck.Look(), .. ClockCheck.Look(), .. MulticastCheck.Look(),
             .. await PortCheck.LookAsync(settings, cancellation),
             .. await FirewallCheck.LookAsync(settings, resources, cancellation),
-            .. WatchdogCheck.Look(settings), .. PriorityCheck.Look(settings), .. DiskCheck.Look(settings),
+            .. WatchdogCheck.Look(settings), .. WatchdogCheck.LookBeside(settings, devices),
+            .. PriorityCheck.Look(settings), .. DiskCheck.Look(settings),
             .. await LvmCheck.LookAsync(cancellation),
             .. await PacemakerCheck.LookAsync(session, status, cancellation),
             .. AddressCheck.Look(settings.FirstAddresses, HostAddresses.All(), status),
@@ -61,6 +65,19 @@ internal static class HostChecks
                 $"fencing: Resources fail over from {node} only if a device can switch it off. Next: "
                 + $"mkctl create fence-device NAME AGENT ... --node {node}; then mkctl doctor");
         }
+    }
+
+    private static async Task<IEnumerable<V1.Object>> FenceDevicesAsync(
+        CommandSession session, string node, CancellationToken cancellation)
+    {
+        var levels = await DeclaredObjects.ListAsync(session, "FencingLevel", cancellation);
+        var devices = await DeclaredObjects.ListAsync(session, "FenceDevice", cancellation);
+        return devices.IntersectBy(
+            from level in levels
+            where level.FencingLevel.Node == node
+            from step in level.FencingLevel.Devices
+            select step.Device,
+            device => device.Metadata.Name);
     }
 
     private static IEnumerable<string> Warnings(IEnumerable<Finding> findings) => findings

@@ -1,3 +1,5 @@
+using Microkernel.Model.Agents;
+
 namespace Microkernel.Cli.Doctor;
 
 /// <summary>The watchdog that resets a node which must not continue. It is not opened: that would start it.</summary>
@@ -28,6 +30,31 @@ internal static class WatchdogCheck
             : $"There are {string.Join(", ", found)}; the core uses none ('watchdog:' in its settings).")];
     }
 
+    /// <summary>Warns if the watchdog's timer is in the BMC that is also to fence this host.</summary>
+    /// <param name="settings">The node's settings.</param>
+    /// <param name="devices">The fence devices of this node's levels.</param>
+    /// <param name="root">As for <see cref="Look"/>.</param>
+    public static IEnumerable<Finding> LookBeside(
+        NodeSettings settings, IEnumerable<V1.Object> devices, string root = "") =>
+        from bmc in devices.Where(one => AgentTraitsTable.Shipped.OfFenceAgent(one.FenceDevice.Agent).TargetIsAddress)
+            .Take(1)
+        where File.Exists(root + settings.Watchdog) && IsInBmc(Inspect(settings.Watchdog, root).Identity)
+        select Finding.Warning(
+            Check, $"{settings.Watchdog} is part of this host's BMC, so it fails together with {bmc.Metadata.Name}.",
+            "Name the chipset's watchdog, such as iTCO_wdt or sp5100_tco, in the setting 'watchdog'.");
+
+    /// <summary>The identities are those of ipmi_watchdog and hpwdt.</summary>
+    private static bool IsInBmc(string identity) =>
+        identity == "IPMI" || identity.Contains("iLO", StringComparison.Ordinal);
+
+    private static (string Device, string Attributes, string Identity) Inspect(string path, string root)
+    {
+        var device = Numbered(File.ResolveLinkTarget(root + path, returnFinalTarget: true)?.FullName ?? root + path);
+        var isIpmi = Path.GetFileName(device) == "watchdog0" && HasIpmi(root);
+        var attributes = root + (isIpmi ? Ipmi : $"{Class}/{Path.GetFileName(device)}");
+        return (device, attributes, isIpmi ? "IPMI" : Read($"{attributes}/identity"));
+    }
+
     private static Finding LookAt(string path, string root)
     {
         if (!File.Exists(root + path))
@@ -37,10 +64,8 @@ internal static class WatchdogCheck
                 "Load its module, for example with 'modprobe softdog', and list it in /etc/modules-load.d.");
         }
 
-        var device = Numbered(File.ResolveLinkTarget(root + path, returnFinalTarget: true)?.FullName ?? root + path);
-        var isIpmi = Path.GetFileName(device) == "watchdog0" && HasIpmi(root);
-        var attributes = root + (isIpmi ? Ipmi : $"{Class}/{Path.GetFileName(device)}");
-        var name = Describe(path, isIpmi ? "IPMI" : Read($"{attributes}/identity"));
+        var (device, attributes, identity) = Inspect(path, root);
+        var name = Describe(path, identity);
         var holder = HolderOf(device, root);
         var program = holder is null ? null : Read($"{holder}/comm");
         if (program is not (null or Core))
@@ -52,7 +77,7 @@ internal static class WatchdogCheck
                     : $"Stop and disable {program}, or name another device in the setting 'watchdog'.");
         }
 
-        if (Read($"{attributes}/nowayout") is "1" or "Y" && !isIpmi)
+        if (Read($"{attributes}/nowayout") is "1" or "Y" && identity != "IPMI")
         {
             return Finding.Warning(
                 Check, $"{name} cannot be disarmed (nowayout): it resets this host if the core stays stopped.",

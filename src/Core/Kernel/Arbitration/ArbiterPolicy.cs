@@ -79,7 +79,7 @@ internal static class ArbiterPolicy
             _ when LevelOf(snapshot, node, BuiltInDevices.Arbiter) is null => $"no FencingLevel of {node} names it",
             null or { Arbiter: null } => $"the core of {node} knows no arbiters",
             { Arbiter.Failure: { Length: > 0 } failure } => $"{node} cannot use it: {failure}",
-            { Watchdog: null } => $"{node} has no armed watchdog",
+            { Watchdog: null } => WatchdogTrust.Failure(snapshot, node) ?? $"{node} has no armed watchdog",
             _ => WatchdogTrust.Flaw(snapshot, DeviceOf(snapshot)!.Metadata.Name, node),
         }).FirstOrDefault(fault => fault is not null);
 

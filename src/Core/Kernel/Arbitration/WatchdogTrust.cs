@@ -5,6 +5,12 @@ namespace Microkernel.Kernel.Arbitration;
 /// <summary>Decides whether the wait for a node's watchdog can prove anything. Pure.</summary>
 internal static class WatchdogTrust
 {
+    /// <summary>Says that a node has withdrawn its watchdog because it fails; null where it has not.</summary>
+    public static string? Failure(ClusterSnapshot snapshot, string node) =>
+        snapshot.Reports.GetValueOrDefault(node) is { WatchdogFailure: { Length: > 0 } failure }
+            ? $"the watchdog of {node} can no longer be fed: {failure}"
+            : null;
+
     /// <summary>Says why a device cannot rely on a node's armed watchdog; null where it can.</summary>
     public static string? Flaw(ClusterSnapshot snapshot, string device, string node) =>
         snapshot.Reports.GetValueOrDefault(node) is { Watchdog.PausesWithHost: true }

@@ -39,7 +39,7 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
         var without = nodes.FindAll(node =>
             snapshot.Reports.GetValueOrDefault(node)?.Watchdog is null && !IsSuspended(snapshot, node));
         return without.Count > 0
-            ? $"no armed watchdog on {string.Join(", ", without)}"
+            ? WatchdogTrust.Failure(snapshot, without[0]) ?? $"no armed watchdog on {string.Join(", ", without)}"
             : nodes.Select(node => WatchdogTrust.Flaw(snapshot, device, node)).OfType<string>().FirstOrDefault("");
     }
 
@@ -104,7 +104,7 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
             {
                 return Failure(IsSuspended(snapshot, node)
                     ? $"{node} was lost in maintenance, during which its watchdog does not reset it"
-                    : $"{node} has reported no armed watchdog");
+                    : WatchdogTrust.Failure(snapshot, node) ?? $"{node} has reported no armed watchdog");
             }
 
             if (WatchdogTrust.Flaw(snapshot, device, node) is { } flaw)
@@ -116,8 +116,8 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
             {
                 // From here, by this node's own clock: whatever was granted, was granted before.
                 var wait = WatchdogTiming.SureAfter(watchdog.Grant.ToTimeSpan(), WatchdogTiming.ResetBound(watchdog));
-                await Task.Delay(wait, time, ct);
-                return isPair ? Failure($"the watchdog of {node} has not reset it")
+                return await AwaitFailureAsync(node, wait, ct) is { } failure ? Failure(failure)
+                    : isPair ? Failure($"the watchdog of {node} has not reset it")
                     : MayHaveDisarmed(report, tracker.Current.Reports.GetValueOrDefault(node))
                         ? Failure($"the core of {node} was stopped meanwhile, and may have disarmed its watchdog")
                     : new ShootResponse { Succeeded = true };
@@ -132,6 +132,22 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
     /// <summary>A core of an earlier version disarms its watchdog even after its grant was revoked.</summary>
     public static bool MayHaveDisarmed(NodeReport atRevocation, NodeReport? now) =>
         atRevocation.Watchdog.DeviceTimeout is null && now is { Watchdog: null } && now.BootId == atRevocation.BootId;
+
+    /// <summary>Waits for a time, unless the node reports meanwhile that its watchdog fails.</summary>
+    private async Task<string?> AwaitFailureAsync(string node, TimeSpan wait, CancellationToken ct)
+    {
+        using var over = new CancellationTokenSource(wait, time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, over.Token);
+        try
+        {
+            var failed = await tracker.WaitUntilAsync(now => WatchdogTrust.Failure(now, node) is not null, limit.Token);
+            return WatchdogTrust.Failure(failed, node);
+        }
+        catch (OperationCanceledException) when (!ct.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
 
     /// <summary>
     /// Grants compare the member's record: an unclean one gets none. The write compares the node's report, so either it

@@ -112,7 +112,8 @@ internal sealed class ArbitratedTakeover(
     private (TimeSpan Left, ulong Exchanges, TimeSpan Held)? Countdown()
     {
         var snapshot = tracker.Current;
-        if (lease.HeldFor is not { } heldFor || snapshot.Arbiter is not { Use: Node.V1.ArbiterUse.InUse } state)
+        if (lease.HeldFor is not { } heldFor || snapshot.Arbiter is not { Use: Node.V1.ArbiterUse.InUse } state
+            || WatchdogTrust.Failure(snapshot, quorum.Pair?.Other ?? "") is not null)
         {
             return null;
         }

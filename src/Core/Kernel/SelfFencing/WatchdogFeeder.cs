@@ -32,12 +32,14 @@ internal sealed partial class WatchdogFeeder(
     private Thread? _thread;
     private volatile IWatchdogDevice? _device;
     private volatile WatchdogReport? _report;
+    private (long Since, string Reason)? _refusal;
+    private volatile string _failure = "";
 
-    /// <summary>It was armed, or is about to be disarmed.</summary>
+    /// <summary>It was armed, has failed or recovered, or is about to be disarmed.</summary>
     public event Action? Changed;
 
     /// <summary>The armed watchdog; null when there is none.</summary>
-    public WatchdogReport? Report => _report;
+    public WatchdogReport? Report => _failure.Length == 0 ? _report : null;
 
     /// <summary>Time between two calls of <see cref="Reconcile"/>.</summary>
     public TimeSpan Interval => options.WatchdogTimeout / 10;
@@ -49,6 +51,7 @@ internal sealed partial class WatchdogFeeder(
         report.Watchdog = !suspension.IsAnnounced && Report is { } armed
             ? new(armed) { Grant = _grantLifetime.ToDuration() }
             : null;
+        report.WatchdogFailure = _failure;
     }
 
     public Task StartAsync(CancellationToken cancellationToken)
@@ -131,6 +134,29 @@ internal sealed partial class WatchdogFeeder(
 
             _isFailing = true;
         }
+
+        // This host has outlived a timeout without a keep-alive, so the timer may be gone, as with its BMC.
+        var failure = _refusal is var (since, reason) && time.GetElapsedTime(since) >= _device?.Timeout ? reason : "";
+        if (failure != _failure)
+        {
+            _failure = failure;
+            Changed?.Invoke();
+        }
+    }
+
+    private void Feed(IWatchdogDevice device)
+    {
+        try
+        {
+            device.Feed();
+            _refusal = null;
+            _isFailing = false;
+        }
+        catch (IOException e)
+        {
+            _refusal ??= (time.GetTimestamp(), e.Message);
+            throw;
+        }
     }
 
     private void ArmAndFeed()
@@ -151,8 +177,7 @@ internal sealed partial class WatchdogFeeder(
         var resetBound = device.Timeout * WatchdogTiming.TimeoutsUntilReset;
         if (whyNot is null)
         {
-            device.Feed();
-            _isFailing = false;
+            Feed(device);
         }
         else if (_wasFed)
         {

@@ -33,6 +33,17 @@ internal sealed class SimulatedWatchdog(ClusterWorld world, SimulatedHost host) 
     /// <summary>Whether another program holds it.</summary>
     public bool IsBusy { get; set; }
 
+    /// <summary>Whether its timer is gone, as with the BMC that held it. It then takes no keep-alive.</summary>
+    public bool IsDead
+    {
+        get;
+        set
+        {
+            field = value;
+            _countdown++;
+        }
+    }
+
     public IWatchdogDevice Open(SimulatedProcess holder)
     {
         if (IsBusy)
@@ -50,6 +61,11 @@ internal sealed class SimulatedWatchdog(ClusterWorld world, SimulatedHost host) 
 
     public void Feed()
     {
+        if (IsDead)
+        {
+            throw new IOException("Input/output error");
+        }
+
         if (FailingFeeds > 0)
         {
             FailingFeeds--;
@@ -69,7 +85,7 @@ internal sealed class SimulatedWatchdog(ClusterWorld world, SimulatedHost host) 
     /// <summary>Linux sends a keep-alive at each close that does not stop the timer.</summary>
     public void Dispose()
     {
-        if (_isOpen && host.HasPower)
+        if (_isOpen && host.HasPower && !IsDead)
         {
             CountDown();
         }

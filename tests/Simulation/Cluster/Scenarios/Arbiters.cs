@@ -326,6 +326,21 @@ internal static class Arbiters
         Expect(healthy.Boots == 1);
     }
 
+    [Scenario(2, Hazards.Watchdog)]
+    public static void Watchdog_DiesAndItsHostHangs_TheOtherDoesNotTakeOver(Script script)
+    {
+        var (a, b) = Pair(script);
+        b.Watchdog.IsDead = true;
+        script.Within(30, () => a.Core!.Snapshot.Reports[b.Name].Watchdog is null);
+        script.Wait(script.World.HazardRandom.Next(2) * 10);
+
+        script.World.Harm.ExcuseAll();
+        b.IsCoreBroken = true;
+        b.KillCore();
+
+        script.Throughout(240, () => a.Core?.Raft.Status.HasQuorum != true || a.Core.Raft.Status.Voters.Count == 2);
+    }
+
     private static bool Says(SimulatedHost host, string code, string words) =>
         Status(host).Problems.Any(problem => problem.Code == code
             && problem.Message.Contains(words, StringComparison.Ordinal));

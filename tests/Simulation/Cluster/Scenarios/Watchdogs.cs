@@ -37,6 +37,49 @@ internal static class Watchdogs
     }
 
     [Scenario(4, Hazards.Watchdog)]
+    public static void Watchdog_DiesAndItsHostCannotStop_ProvesNothing(Script script)
+    {
+        var host = BusyFollower(script);
+        var leader = script.Leader;
+        RefuseStops(script, host);
+        host.Watchdog.IsDead = true;
+        script.Wait(script.World.HazardRandom.Next(15, 90));
+
+        script.Isolate(host);
+
+        script.Throughout(180, () => leader.Core!.Snapshot.Members[host.Name].Proof is null);
+    }
+
+    [Scenario(4, Hazards.Watchdog)]
+    public static void Watchdog_DiesJustBeforeItsHostIsFenced_ProvesNothing(Script script)
+    {
+        var host = BusyFollower(script);
+        var leader = script.Leader;
+        RefuseStops(script, host);
+        script.SetLeave(host, leave: true);
+        script.Within(60, () => leader.Core!.Snapshot.InFlightFencings.ContainsKey(host.Name));
+
+        host.Watchdog.IsDead = true;
+
+        script.Throughout(180, () => leader.Core!.Snapshot.Members[host.Name].Proof is null);
+    }
+
+    [Scenario(4, Hazards.Watchdog)]
+    public static void Watchdog_DiesAndReturns_IsReportedAndThenReliedOnAgain(Script script)
+    {
+        var host = BusyFollower(script);
+        host.Watchdog.IsDead = true;
+        script.Within(80, () => Reports(script.Leader, "MK-FENCE-DEVICE") && !IsArmed(script, host));
+
+        host.Watchdog.IsDead = false;
+
+        script.Within(5, () => IsArmed(script, host));
+        Expect(script.AllRuns && host.Boots == 1);
+        Break(host);
+        script.Within(120, () => script.AllRuns);
+    }
+
+    [Scenario(4, Hazards.Watchdog)]
     public static void Device_IsHeldWhileTheCoreRestarts_IsArmedOnceItIsFree(Script script)
     {
         var host = BusyFollower(script);
