@@ -351,3 +351,29 @@ test("a guest is listed with its address and backup, and can be powered off, res
     assert.equal(world.asked.Apply.at(-1).objects[0].spec.value.parameters["on-shutdown"], "stay-off");
   });
 });
+
+test("a confirmation that a fence device contradicts is forced only after consent", () => {
+  const world = { ...office(), risk: "fence device bmc2 reports that vapp2 is on" };
+  const about = { kind: "Node", name: "vapp2" };
+  world.status.status.problems = [
+    { code: "MK-NODE-UNCLEAN", severity: Severity.CRITICAL, about, message: "vapp2 is lost.", advice: [Advice.CONFIRM_OFF] },
+  ];
+  return visit(world, async (page) => {
+    const dialog = page.getByRole("dialog");
+    await page.getByRole("button", { name: "Confirm that vapp2 is off" }).click();
+    await dialog.getByRole("textbox").fill("vapp2");
+    assert.equal(await dialog.getByRole("checkbox").count(), 0);
+    await dialog.locator("[type=submit]").click();
+    await dialog.getByText(world.risk).waitFor();
+
+    await dialog.getByLabel("The device is wrong").check();
+    await picture(page, "confirmation-contradicted");
+    await dialog.locator("[type=submit]").click();
+
+    await page.getByText("vapp2 is recorded as off").waitFor();
+    assert.deepEqual(
+      world.asked.ConfirmFenced.map(({ force }) => force),
+      [false, true],
+    );
+  });
+});

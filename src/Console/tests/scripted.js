@@ -114,6 +114,7 @@ const answersOf = (world, declare) => ({
   GetAgent: ({ agent }) => ({ agent: { name: agent, ...world.agents?.[agent] } }),
   GetHostLoad: () => ({ load: 0.42, processors: 4, memoryBytes: 16n << 30n, availableMemoryBytes: 10n << 30n }),
   GetPlan: () => world.plan ?? {},
+  ConfirmFenced: ({ force }) => (world.risk && !force ? failure(9, "microkernel.v1.ForcibleRisk", write([[1, world.risk]])) : {}),
   InstructResource: () => ({ succeeded: true }),
   TestAlert: ({ node }) => ({ tests: [{ failure: node === "witness" ? "no route to host" : "" }] }),
   Snapshot: () => ({ blob: Buffer.alloc(100) }),

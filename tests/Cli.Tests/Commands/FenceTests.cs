@@ -90,6 +90,16 @@ public class FenceTests
     }
 
     [Fact]
+    public async Task FenceConfirm_WithForce_OverrulesTheDevices()
+    {
+        await using var cluster = await FencingAsync();
+
+        await cluster.RunAsync("fence", "confirm", "vapp2", "--i-know-it-is-off", "--force");
+
+        Assert.Equal(new ConfirmFencedRequest { Node = "vapp2", Force = true }, Assert.Single(cluster.Requests));
+    }
+
+    [Fact]
     public async Task FenceHistory_WithoutANode_IsOfAll()
     {
         await using var cluster = await ScriptedCluster.StartAsync();

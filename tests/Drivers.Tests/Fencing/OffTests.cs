@@ -100,6 +100,25 @@ public sealed class OffTests
     }
 
     [Fact]
+    public async Task Status_SkipsTheQueueWhileAnOffHangs_IsAnswered()
+    {
+        using var agent = new ScriptedAgent("off) sleep 600;; status) echo Status: ON;;");
+        await using var driver = await FencingDriver.StartAsync(agent.Folder);
+        using var hangUp = new CancellationTokenSource();
+        var request = FencingDriver.Request(ScriptedAgent.Name, FenceAction.Off);
+        request.EndsWithCall = true;
+        using var off = driver.Fencing.FenceAsync(request, cancellationToken: hangUp.Token);
+        await Eventually.TrueAsync(() => agent.Actions.Contains("off"), "the agent switches");
+        var question = FencingDriver.Request(ScriptedAgent.Name, FenceAction.Status);
+        question.SkipsQueue = true;
+
+        var answer = await driver.FenceAsync(question);
+
+        Assert.Equal((true, false), (answer.Powered, off.ResponseAsync.IsCompleted));
+        await hangUp.CancelAsync();
+    }
+
+    [Fact]
     public async Task Reboot_OffVerifiedAndOn_Succeeds()
     {
         using var agent = new ScriptedAgent("off|on) exit 0;; status) echo Status: OFF; exit 2;;");

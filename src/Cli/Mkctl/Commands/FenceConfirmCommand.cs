@@ -14,6 +14,11 @@ internal sealed class FenceConfirmCommand : ClusterCommand
         Description = "Do not ask for the node's name. Required without a terminal.",
     };
 
+    private readonly Option<bool> _force = new(Force)
+    {
+        Description = "Confirm even if a fence device says \"on\", as an outlet does after the cords were pulled.",
+    };
+
     /// <summary>Creates the command.</summary>
     public FenceConfirmCommand(CommandEnvironment environment)
         : base(
@@ -24,6 +29,7 @@ internal sealed class FenceConfirmCommand : ClusterCommand
     {
         Add(_node);
         Add(_isOff);
+        Add(_force);
     }
 
     /// <inheritdoc/>
@@ -36,7 +42,7 @@ internal sealed class FenceConfirmCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var request = new ConfirmFencedRequest { Node = session.Value(_node) };
+        var request = new ConfirmFencedRequest { Node = session.Value(_node), Force = session.Value(_force) };
         if (!session.Value(_isOff) && !Confirmation.Confirms(
             session,
             $"The resources of {request.Node} will start elsewhere. If it is still running, data is lost.\nMake "

@@ -13,13 +13,22 @@ internal sealed class RecoverCommand : ClusterCommand
         Description = "Confirm that every other node is powered off, and will stay off until it can rejoin.",
     };
 
+    private readonly Option<bool> _force = new(Force)
+    {
+        Description = "Continue even if a fence device says \"on\", as an outlet does after the cords were pulled.",
+    };
+
     /// <summary>Creates the command.</summary>
     public RecoverCommand(CommandEnvironment environment)
         : base(
             "recover",
             "Let this node continue alone if the other of two nodes does not return from a power failure. If that "
             + "node is running, this splits the cluster and corrupts data.",
-            environment) => Add(_othersAreOff);
+            environment)
+    {
+        Add(_othersAreOff);
+        Add(_force);
+    }
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
@@ -41,7 +50,7 @@ internal sealed class RecoverCommand : ClusterCommand
         var answer = await session.CallAsync(
             "Continuing alone",
             (invoker, options) => new OperationService.OperationServiceClient(invoker).RecoverAsync(
-                new RecoverRequest(), options),
+                new RecoverRequest { Force = session.Value(_force) }, options),
             cancellation);
         session.Print(
             answer, [$"Node/{answer.OffNode}"],

@@ -1,7 +1,8 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { operations } from "../api/clients";
-import { wordsFor } from "../api/failures";
+import { riskOf, wordsFor } from "../api/failures";
 import { useAnswer } from "../api/useAnswer";
+import { CheckField } from "../change/Field";
 import { Consequences } from "../plan/Consequences";
 import { Fold } from "./Page";
 import { asked, told, type Action } from "./question";
@@ -13,12 +14,14 @@ const namedMax = 8;
 export const QuestionDialog = () => (asked.value ? <Dialog key={asked.value.question!.title} action={asked.value} /> : null);
 
 function Dialog({ action }: { action: Action }) {
-  const { title, text, dangers = [], stops = [], choice, entry, suppose, typed: wanted = "" } = action.question!;
+  const { title, text, dangers = [], stops = [], choice, entry, suppose, overrule, typed: wanted = "" } = action.question!;
   const dialog = useRef<HTMLDialogElement>(null);
   const [answer, setAnswer] = useState(choice?.options[0]?.value ?? "");
   const [typed, setTyped] = useState("");
   const [doing, setDoing] = useState(false);
   const [failure, setFailure] = useState("");
+  const [isForcible, setForcible] = useState(false);
+  const [force, setForce] = useState(false);
   const plan = useAnswer(suppose ? `plan ${answer}` : "", (call) => operations.getPlan({ ...suppose!(answer), assess: true }, call));
   // Nobody says yes before the losses are shown; but fencing must not wait for a leader that is slow.
   const isAsking = Boolean(suppose && !plan.value && !plan.failure && !wanted);
@@ -31,11 +34,13 @@ function Dialog({ action }: { action: Action }) {
     setDoing(true);
     setFailure("");
     try {
-      told.value = { text: await action.run(answer.trim()), failed: false };
+      told.value = { text: await action.run(answer.trim(), force), failed: false };
       dialog.current?.close();
     } catch (error) {
+      const risk = overrule && riskOf(error);
+      if (risk) setForcible(true);
       // Somebody may have closed the dialog while they waited.
-      if (dialog.current?.open) setFailure(wordsFor(error));
+      if (dialog.current?.open) setFailure(risk ? `${risk}.` : wordsFor(error));
       else told.value = { text: wordsFor(error), failed: true };
       setDoing(false);
     }
@@ -101,6 +106,7 @@ function Dialog({ action }: { action: Action }) {
             {failure}
           </p>
         )}
+        {overrule && isForcible && <CheckField path="force" label={overrule} value={force} onChange={setForce} />}
         <div class="actions end">
           <button type="button" onClick={() => dialog.current?.close()}>
             {doing ? "Close" : "Cancel"}

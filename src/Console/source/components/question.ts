@@ -12,7 +12,7 @@ export interface Action {
   /** Asked first; without it a click is enough. */
   question?: Question;
   /** Does it, with what was chosen or entered, and says so in a sentence. */
-  run: (answer: string) => Promise<string>;
+  run: (answer: string, force?: boolean) => Promise<string>;
 }
 
 /** A page where something is done. */
@@ -41,6 +41,8 @@ export interface Question {
   suppose?: (answer: string) => Supposition;
   /** A name to type, for what cannot be taken back. */
   typed?: string;
+  /** Consent to a risk for which the cluster has refused; with it, the action is run again with `force`. */
+  overrule?: string;
 }
 
 /** What is asked now. */

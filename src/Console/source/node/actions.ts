@@ -62,9 +62,10 @@ export const confirmOff = (node: string): Action => ({
       "Look at the machine itself, or at its power supply, before you confirm.",
     ],
     typed: node,
+    overrule: `The device is wrong: I have seen that ${node} has no power`,
   },
-  run: async () => {
-    await operations.confirmFenced({ node });
+  run: async (_, force = false) => {
+    await operations.confirmFenced({ node, force }, patient);
     return `${node} is recorded as off; its resources can now start elsewhere.`;
   },
 });

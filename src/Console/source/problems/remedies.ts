@@ -1,7 +1,7 @@
 // What a button can do about problems. The rest of the catalogue (src/Shared/Runbooks) is for hands.
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { Advice, type Problem } from "../../generated/microkernel/v1/status_pb.js";
-import { operations } from "../api/clients";
+import { operations, patient } from "../api/clients";
 import { head, nodes } from "../api/status";
 import { to } from "../app/route";
 import { create, edit } from "../configuration/actions";
@@ -23,9 +23,10 @@ const recover = (here: string, other: string): Action => ({
       `See for yourself that ${other} is off.`,
     ],
     typed: other,
+    overrule: `The device is wrong: I have seen that ${other} has no power`,
   },
-  run: async () => {
-    const { offNode } = await operations.recover({});
+  run: async (_, force = false) => {
+    const { offNode } = await operations.recover({ force }, patient);
     return `${here} continues without ${offNode}.`;
   },
 });

@@ -34,7 +34,7 @@ internal sealed class OperationServiceImpl(
     FencingRecorder fencings, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
     PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
     PowerRequests power, KernelContext kernel, GoalWaiter goals, GoalForecast forecast, DeviceOutages outages,
-    TwoNodeTakeover? takeover = null)
+    ConfirmationCheck confirmations, TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -215,14 +215,16 @@ internal sealed class OperationServiceImpl(
     public override async Task<ConfirmFencedResponse> ConfirmFenced(
         ConfirmFencedRequest request, ServerCallContext context)
     {
-        var snapshot = tracker.Current;
-        NodeOf(snapshot, request.Node);
-        if (request.Node == self.Node || peers.Find(request.Node)?.Change.State == PeerState.Heard
-            || await inquiry.IsHeardElsewhereAsync(snapshot, request.Node, context.CancellationToken))
+        NodeOf(tracker.Current, request.Node);
+        await RequireSilentAsync(request.Node, context.CancellationToken);
+        if (!request.Force)
         {
-            throw CallErrors.Precondition($"heartbeats of {request.Node} arrive: it is not off");
+            await confirmations.RequireNotOnAsync(request.Node, context.CancellationToken);
+            // It may have returned while its devices were asked.
+            await RequireSilentAsync(request.Node, context.CancellationToken);
         }
 
+        var snapshot = tracker.Current;
         if (await kernel.InvokeAsync(() => TryContinueAloneAsync(request.Node)))
         {
             return new ConfirmFencedResponse();
@@ -252,6 +254,15 @@ internal sealed class OperationServiceImpl(
         return new ConfirmFencedResponse();
     }
 
+    private async Task RequireSilentAsync(string node, CancellationToken ct)
+    {
+        if (node == self.Node || peers.Find(node)?.Change.State == PeerState.Heard
+            || await inquiry.IsHeardElsewhereAsync(tracker.Current, node, ct))
+        {
+            throw CallErrors.Precondition($"heartbeats of {node} arrive: it is not off");
+        }
+    }
+
     /// <summary>One of two nodes has no quorum with which it could record a confirmation.</summary>
     private async Task<bool> TryContinueAloneAsync(string node)
     {
@@ -272,10 +283,20 @@ internal sealed class OperationServiceImpl(
         return new PowerOnResponse { Devices = { await power.PowerOnAsync(request.Node, context.CancellationToken) } };
     }
 
-    public override Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context) =>
-        takeover is null
-            ? throw CallErrors.Precondition("the cluster's state is kept in an external etcd: recover that one")
-            : kernel.InvokeAsync(takeover.RecoverAsync);
+    public override async Task<RecoverResponse> Recover(RecoverRequest request, ServerCallContext context)
+    {
+        if (takeover is null)
+        {
+            throw CallErrors.Precondition("the cluster's state is kept in an external etcd: recover that one");
+        }
+
+        if (!request.Force)
+        {
+            await confirmations.RequireOtherNotOnAsync(context.CancellationToken);
+        }
+
+        return await kernel.InvokeAsync(takeover.RecoverAsync);
+    }
 
     public override Task<CleanupResponse> Cleanup(CleanupRequest request, ServerCallContext context) =>
         resources.CleanupAsync(request);

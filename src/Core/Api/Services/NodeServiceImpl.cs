@@ -13,7 +13,8 @@ namespace Microkernel.Api.Services;
 /// <summary>Receives the actions that the leader dispatches to this node.</summary>
 internal sealed class NodeServiceImpl(
     LocalNode node, ClusterTracker tracker, FenceDeviceDispatcher devices, TermGuard terms, IQuorum quorum,
-    PeerTable peers, DeviceProbe probe, DeviceCheck check, KernelContext kernel) : NodeService.NodeServiceBase
+    PeerTable peers, DeviceProbe probe, DeviceCheck check, PowerGlance glance, KernelContext kernel)
+    : NodeService.NodeServiceBase
 {
     public override Task<Microkernel.Node.V1.ExecuteResponse> Execute(
         Microkernel.Node.V1.ExecuteRequest request, ServerCallContext context) =>
@@ -40,7 +41,9 @@ internal sealed class NodeServiceImpl(
     {
         var snapshot = await tracker.WaitForAsync(request.Revision, context.CancellationToken);
         var target = CheckTarget.Of(snapshot, request.Level, request.DeviceIndex);
-        return await kernel.InvokeAsync(() => probe.AskInTurnAsync(target, context.CancellationToken));
+        return await kernel.InvokeAsync(() => request.SkipsQueue
+            ? glance.AskAsync(target, context.CancellationToken)
+            : probe.AskInTurnAsync(target, context.CancellationToken));
     }
 
     public override async Task<GetDeviceCheckResponse> GetDeviceCheck(

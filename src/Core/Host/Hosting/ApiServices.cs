@@ -59,7 +59,7 @@ internal static class ApiServices
         services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>()
             .AddSingleton<AgentLookup>().AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>()
             .AddSingleton<PowerRequests>()
-            .AddSingleton<DeviceOutages>()
+            .AddSingleton<DeviceOutages>().AddSingleton<ConfirmationCheck>()
             .AddSingleton<NodeAgentCatalogue>();
         services.AddSingleton<AgentCommandRunner>().AddSingleton<ResourceRequests>().AddSingleton<CoreUpgrade>();
         services.AddSingleton<PlanQuery>().AddSingleton<Observations>().AddSingleton<GoalWaiter>()

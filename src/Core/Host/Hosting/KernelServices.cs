@@ -67,7 +67,7 @@ internal static class KernelServices
             .AddSingleton<FencingMetrics>().AddSingleton<FencingCoordinator>().AddSingleton<FenceAgentMetadataStore>()
             .AddSingleton<FencingRecorder>().AddSingleton<PowerInquiry>().AddSingleton<SwitchingTimes>()
             .AddSingleton<DeviceCheck>().AddSingleton<DeviceProbe>().AddSingleton<DeviceCheckRecorder>()
-            .AddSingleton<DeviceCredibility>()
+            .AddSingleton<DeviceCredibility>().AddSingleton<PowerGlance>()
             .AddAlias<IReportSource, LateRequests>()
             .AddSingleton<UnfencedDevices>().AddScoped<Unfencer>().AddAlias<IReportSource, UnfencedDevices>();
         services.AddSingleton<PeerInquiry>().AddAlias<IHeartbeatHandover, HeartbeatConfigurator>()

@@ -71,7 +71,8 @@ internal sealed class FenceDeviceClient(
 
     /// <summary>Asks a device for a node's power state; with the reason if that stays unknown.</summary>
     public async Task<(Power Power, string Reason)> AskAsync(
-        ClusterSnapshot snapshot, string node, FencingStep step, CancellationToken ct, TimeSpan? limit = null)
+        ClusterSnapshot snapshot, string node, FencingStep step, CancellationToken ct, TimeSpan? limit = null,
+        bool skipsQueue = false)
     {
         if (WatchdogFence.IsDevice(snapshot, step.Device))
         {
@@ -88,7 +89,9 @@ internal sealed class FenceDeviceClient(
         try
         {
             var id = Guid.NewGuid().ToString("N");
-            return await UseAsync(snapshot, node, step, FenceAction.Status, id, null, ct, limit) switch
+            var said = await UseAsync(
+                snapshot, node, step, FenceAction.Status, id, null, ct, limit, skipsQueue: skipsQueue);
+            return said switch
             {
                 { Succeeded: true, HasPowered: true } answer => (answer.Powered ? Power.On : Power.Off, ""),
                 // A refusal without an exit code is the driver's own.
@@ -112,15 +115,16 @@ internal sealed class FenceDeviceClient(
     /// <exception cref="RpcException">No driver answers, or the device is not declared.</exception>
     public async Task<FenceResponse> UseAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
-        FencingToken? token, CancellationToken ct, TimeSpan? limit = null, bool expires = false)
+        FencingToken? token, CancellationToken ct, TimeSpan? limit = null, bool expires = false,
+        bool skipsQueue = false)
     {
         using var session = await Sessions.ClaimAsync(DeviceAddress.Of(snapshot, target, step));
-        return await RunAsync(snapshot, target, step, action, operationId, token, limit, expires, ct);
+        return await RunAsync(snapshot, target, step, action, operationId, token, limit, expires, ct, skipsQueue);
     }
 
     private async Task<FenceResponse> RunAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
-        FencingToken? token, TimeSpan? limit, bool expires, CancellationToken ct)
+        FencingToken? token, TimeSpan? limit, bool expires, CancellationToken ct, bool skipsQueue = false)
     {
         using var lease = await drivers.UseAsync(
             registry => registry.Active(Capability.Fencing), "device " + step.Device, ct)
@@ -146,6 +150,7 @@ internal sealed class FenceDeviceClient(
             Action = action,
             Timeout = Duration.FromTimeSpan(timeout),
             EndsWithCall = expires,
+            SkipsQueue = skipsQueue,
         };
         request.Parameters.Add(FenceTarget.Parameters(device, step, target));
         // What to do is decided here, not by a leftover of an imported configuration.

@@ -47,15 +47,17 @@ internal sealed partial class FencingGrpcService(
             Parameters = parameters,
             Timeout = timeout,
         };
+        var skipsQueue = request is { Action: FenceAction.Status, SkipsQueue: true };
         var requested = new OperationRequest(
-            request.OperationId, RequestFingerprint.Of(request), "device " + request.Device,
+            request.OperationId, RequestFingerprint.Of(request),
+            skipsQueue ? "question " + request.OperationId : "device " + request.Device,
             changes, request.Token, request.DriverGeneration, timeout);
         if (request.Action is FenceAction.Off or FenceAction.Reboot)
         {
             _questions.Hurry(request.Device);
         }
 
-        var interrupted = changes ? default : _questions.EndOf(request.Device);
+        var interrupted = changes || skipsQueue ? default : _questions.EndOf(request.Device);
         var ended = request.EndsWithCall ? context.CancellationToken : interrupted;
         return runner.RunAsync(_log, requested, deadline => FenceAsync(agent, operation, deadline, ended), context);
     }

@@ -22,6 +22,9 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>The hosts whose declared board is that of another machine, which is off.</summary>
     public HashSet<SimulatedHost> Miswired { get; } = [];
 
+    /// <summary>The hosts whose device says "on" whether or not they have power, as an outlet does.</summary>
+    public HashSet<SimulatedHost> StuckOn { get; } = [];
+
     /// <summary>The hosts whose board has no power.</summary>
     public HashSet<SimulatedHost> Dead { get; } = [];
 
@@ -116,7 +119,7 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.VerifiedOff };
     }
 
-    private bool IsOn(SimulatedHost host) => host.HasPower && !Miswired.Contains(host);
+    private bool IsOn(SimulatedHost host) => (host.HasPower || StuckOn.Contains(host)) && !Miswired.Contains(host);
 
     private async Task ReachAsync(SimulatedHost from, string node, TimeProvider time, CancellationToken ct)
     {
