@@ -57,8 +57,6 @@ public sealed class ProtoCompilerTests : IDisposable
     [Fact]
     public async Task Buf_AgainstTheReleasedProtos_FindsNothingBroken()
     {
-        Require("/usr/bin/npx");
-
         await Shell.RunAsync(Repository.Root, $"""
             npx --yes @bufbuild/buf@1.76.0 breaking --against '.git#ref={Released},depth=100000' \
                 --path proto/microkernel/v1 --path proto/microkernel/driver --path proto/etcdserverpb --path proto/mvccpb

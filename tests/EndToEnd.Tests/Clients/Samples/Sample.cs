@@ -35,13 +35,12 @@ internal sealed record Sample(IReadOnlyList<string> Command, IReadOnlyDictionary
                         new Dictionary<string, string> { ["PROTOCOL_BUFFERS_PYTHON_IMPLEMENTATION"] = "python" },
                 };
             case "typescript":
-                Require("/usr/bin/npm");
                 await Shell.RunAsync(folder, $"""
                     cp {source}/*.json {source}/*.ts .
                     npm install --no-audit --no-fund {await libraries.FileAsync("npm")}
                     npm run build
                     """);
-                return new Sample(["/usr/bin/node", Path.Combine(folder, "build", "client.js")], Nothing);
+                return new Sample(["/usr/bin/env", "node", Path.Combine(folder, "build", "client.js")], Nothing);
             case "go":
                 Require(
                     "/usr/bin/go", "/usr/bin/protoc-gen-go", "/usr/bin/protoc-gen-go-grpc",

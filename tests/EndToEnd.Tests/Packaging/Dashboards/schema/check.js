@@ -3,11 +3,10 @@
 // usage: node check.js FILE...
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import Ajv from 'ajv';
 import { createGenerator } from 'ts-json-schema-generator';
 
-const types = fileURLToPath(new URL('node_modules/@grafana/schema/dist/types/raw', import.meta.url));
+const types = `${import.meta.dirname}/node_modules/@grafana/schema/dist/types/raw`;
 const ajv = new Ajv({ allErrors: true, strict: false });
 
 function validator(module, type) {
