@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { go, picture } from "./browser.js";
-import { apply, button, choose, confirm, dialog, fill, main, open, page, pageOf, panel, row, stands } from "./real.js";
+import { admin, apply, button, choose, confirm, dialog, fill, main, open, page, pageOf, panel, row, stands } from "./real.js";
 
 const dummy = "ocf:heartbeat:Dummy";
 const link = (name) => main().getByRole("link", { name, exact: true });
@@ -294,6 +294,43 @@ test("a secret is made, given another key without typing the first again, and de
   await sees("password, pin", row("Secret vault"));
   await act("Secrets", "Secret vault", "Delete", "vault");
   await row("Secret vault").waitFor({ state: "detached" });
+});
+
+test("the core reads a key of several lines as it was entered", async () => {
+  const key = "-----BEGIN KEY-----\r\n  bm90IGEgcmVhbCBvbmU=\n\n-----END KEY-----\n";
+  await go(page, "#/new/Secret");
+  await fill({ Name: "tls", "Value 1": key });
+  await button("Create tls").click({ trial: true });
+  const request = page.waitForRequest(/ObjectService\/Apply$/);
+  await apply();
+  assert.ok((await request).postDataBuffer().includes(key));
+});
+
+test("of two people who create or replace one object, the second gets a conflict", async () => {
+  const other = await pageOf(admin);
+  const applyOn = (one) => one.getByRole("button", { name: "Apply" });
+  for (const scores of [
+    [10, 20],
+    [30, 40],
+  ]) {
+    for (const [index, one] of [other, page].entries()) {
+      await go(one, "#/constraints");
+      if (scores[0] > 10) await one.getByText("(score 10)").waitFor();
+      await go(one, "#/yaml");
+      await one
+        .getByRole("textbox", { name: "New objects" })
+        .fill(`kind: Location\nmetadata: { name: both }\nspec: { resource: probe, node: vapp1, score: ${scores[index]} }\n`);
+      await applyOn(one).click({ trial: true });
+    }
+    await applyOn(other).click();
+    await applyOn(other).waitFor({ state: "detached" });
+    await applyOn(page).click();
+    await sees(/Location\/both.*Somebody else has changed it/, page);
+    await page.getByRole("status").getByRole("button", { name: "Close" }).click();
+  }
+  await open("Constraints");
+  await sees("(score 30)");
+  await other.context().close();
 });
 
 test("a fence device is made with its level, answers, is changed, and is deleted with the level", async () => {

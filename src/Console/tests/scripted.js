@@ -50,7 +50,13 @@ const frame = (flag, bytes) => {
 };
 const message = (schema, value) => frame(0, toBinary(schema, create(schema, value)));
 const ending = (code) => frame(0x80, Buffer.from(`grpc-status: ${code}\r\n`));
-const [ok, unavailable, unauthenticated] = [0, 14, 16].map(ending);
+const [ok, aborted, unavailable, unauthenticated] = [0, 10, 14, 16].map(ending);
+
+/** As the core compares revisions: 0 replaces anything, and -1 nothing. */
+function isOutdated({ metadata: { name, revision }, spec }, stored) {
+  const now = stored.findLast((one) => one.metadata.name === name && one.spec.case === spec.case);
+  return revision !== 0n && revision !== (now ? now.metadata.revision : -1n);
+}
 
 /** Refuses a call for fields, as { "Resource/web: spec.parameters.ip": "why" }: a google.rpc.BadRequest among the details. */
 function refusal(problems) {
@@ -120,6 +126,7 @@ const answersOf = (world, declare) => ({
   Snapshot: () => ({ blob: Buffer.alloc(100) }),
   ReadManifests: ({ text }) => readManifest(text),
   Apply: ({ objects, dryRun, force }) => {
+    if (objects.some((one) => isOutdated(one, world.objects ?? []))) return aborted;
     const problems = world.refuse?.(objects) ?? {};
     if (Object.keys(problems).length > 0) return refusal(problems);
     if (world.risk && !force) return failure(9, "microkernel.v1.ForcibleRisk", write([[1, world.risk]]));
@@ -136,6 +143,7 @@ const answersOf = (world, declare) => ({
  */
 export async function serve(world) {
   Object.assign(world, { asked: {}, applied: [] });
+  for (const { metadata } of world.objects ?? []) metadata.revision ??= 1n;
   const streams = new Map();
   let isSilent = false;
   const send = (name, schema, value) => {
@@ -183,6 +191,11 @@ export async function serve(world) {
     publish: (change) => {
       head = change.status;
       send("WatchStatus", WatchStatusResponseSchema, change);
+    },
+    /** As a colleague does. */
+    declare: (object) => {
+      world.objects.push(object);
+      send("Watch", WatchResponseSchema, { change: Change.PUT, object });
     },
     /** As a host without power: its connections stay open, and nothing comes. */
     fallSilent: () => void (isSilent = true),

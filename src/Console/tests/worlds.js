@@ -44,7 +44,7 @@ export const resource = (name, on, more = {}) => ({
   ...more,
 });
 
-export const object = (name, kind, value) => ({ metadata: { name }, spec: { case: kind, value } });
+export const object = (name, kind, value, metadata = {}) => ({ metadata: { name, ...metadata }, spec: { case: kind, value } });
 
 /** Makes the first answer of WatchStatus. */
 export function status(nodes, resources, more = {}) {

@@ -22,6 +22,7 @@ public sealed class ConsoleTests : InstancesTest
     [InlineData("pages")]
     [InlineData("truth")]
     [InlineData("forms")]
+    [InlineData("input")]
     [InlineData("recipes")]
     public async Task Pages_OfClustersMadeUp_AreTrueQuickAndOpenToAll(string file)
     {

@@ -6,6 +6,9 @@ import { declared, titleOf, type Declared } from "./objects";
 
 export type Change = (object: Declared) => void;
 
+/** The revision of an object that must not replace another. */
+export const createOnly = -1n;
+
 export const object = (name: string, spec: MessageInitShape<typeof ObjectSchema>["spec"]): Declared =>
   create(ObjectSchema, { metadata: { name }, ...(spec && { spec }) });
 
@@ -33,7 +36,8 @@ export const supposed = (titles: readonly string[], change: Change): Declared[] 
 export async function changeObjects(titles: readonly string[], change: Change): Promise<void> {
   const all = new Map((await objects.list({})).objects.map((one) => [titleOf(one), one]));
   // A cluster that has only defaults has no object.
-  if (!all.has("Cluster/cluster")) all.set("Cluster/cluster", object("cluster", { case: "cluster", value: {} }));
+  const defaults = create(ObjectSchema, { metadata: { name: "cluster", revision: createOnly }, spec: { case: "cluster", value: {} } });
+  if (!all.has("Cluster/cluster")) all.set("Cluster/cluster", defaults);
   const gone = titles.find((title) => !all.has(title));
   if (gone) throw new Error(`${gone} was deleted meanwhile; nothing was changed.`);
   await objects.apply({ objects: titles.map((title) => changed(all.get(title)!, change)) });

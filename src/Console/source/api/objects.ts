@@ -30,9 +30,6 @@ export const labelsOf = (object: Declared | undefined) =>
     .map(([key, value]) => `${key}=${value}`)
     .sort();
 
-/** Returns the first of some objects that there is already, as "Resource/web". */
-export const existing = (objects: readonly Declared[]) => objects.map(titleOf).find((title) => declared.value?.has(title));
-
 /** Finds an object's spec. */
 export function specOf<K extends Kind>(kind: K, name: string): Spec<K> | undefined {
   const found = declared.value?.get(`${kind.charAt(0).toUpperCase()}${kind.slice(1)}/${name}`);

@@ -1,5 +1,6 @@
-import { declared, titleOf, type Declared } from "../api/objects";
+import { declared, nameOf, titleOf, type Declared } from "../api/objects";
 import { differencesOf } from "../manifest/differences";
+import { usersOf } from "./secrets";
 
 /** What objects would change, field by field. */
 export function changesOf(objects: readonly Declared[]) {
@@ -7,7 +8,9 @@ export function changesOf(objects: readonly Declared[]) {
     .map((object) => {
       const title = titleOf(object);
       const before = declared.value?.get(title);
-      return { title, isNew: !before, fields: differencesOf(before, object) };
+      const fields = differencesOf(before, object);
+      const keys = object.spec.case === "secret" && before ? fields.flatMap(({ path }) => /^spec\.values\.(.*)/.exec(path)?.[1] ?? []) : [];
+      return { title, isNew: !before, fields, users: [...new Set(keys.flatMap((key) => usersOf({ secret: nameOf(object), key })))] };
     })
     .filter(({ fields }) => fields.length > 0);
 }
@@ -18,7 +21,7 @@ export function Changes({ changes }: { changes: ReturnType<typeof changesOf> }) 
   return (
     <section aria-labelledby="changes" class="changes">
       <h3 id="changes">What changes</h3>
-      {changes.map(({ title, isNew, fields }) =>
+      {changes.map(({ title, isNew, fields, users }) =>
         isNew ? (
           <details key={title}>
             <summary>{title} is new</summary>
@@ -33,7 +36,10 @@ export function Changes({ changes }: { changes: ReturnType<typeof changesOf> }) 
           </details>
         ) : (
           <table key={title} class="even">
-            <caption>{title}</caption>
+            <caption>
+              {title}
+              {users.length > 0 && `, which changes ${users.join(", ")}`}
+            </caption>
             <thead>
               <tr>
                 <th scope="col">Field</th>

@@ -1,9 +1,7 @@
 import { createContext, type ComponentChildren } from "preact";
 import { useContext } from "preact/hooks";
 import type { FieldProblem } from "../api/failures";
-
-export const plainInput = { type: "text", autocomplete: "off" } as const;
-export const hiddenInput = { type: "password", autocomplete: "new-password" } as const;
+import { TextInput } from "./TextInput";
 
 /** What is wrong with the fields of a form, and what may not be meant, by their paths. */
 export const Findings = createContext<{ problems: readonly FieldProblem[]; warnings: readonly FieldProblem[] }>({
@@ -72,27 +70,20 @@ export function TextField({
   value,
   onChange,
   placeholder,
-  secret,
+  isLong,
   suggestions,
   ...labelled
 }: Labelled & {
   value: string;
   onChange: (value: string) => void;
   placeholder?: string;
-  secret?: boolean;
+  isLong?: boolean;
   suggestions?: readonly string[];
 }) {
   const list = suggestions && `${labelled.path}-known`;
   return (
     <Field {...labelled}>
-      <input
-        {...useControl(labelled.path)}
-        {...(secret ? hiddenInput : { ...plainInput, list })}
-        value={value}
-        placeholder={placeholder}
-        spellcheck={false}
-        onInput={(event) => onChange(event.currentTarget.value)}
-      />
+      <TextInput {...useControl(labelled.path)} value={value} placeholder={placeholder} isLong={isLong} list={list} onChange={onChange} />
       {suggestions && (
         <datalist id={list}>
           {suggestions.map((one) => (

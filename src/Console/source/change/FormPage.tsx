@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { ObjectMetaSchema } from "../../generated/microkernel/v1/object_pb.js";
-import { changed } from "../api/change";
+import { changed, createOnly } from "../api/change";
 import type { FieldProblem } from "../api/failures";
 import { declared, type Declared } from "../api/objects";
 import { Missing } from "../app/Missing";
@@ -37,11 +37,12 @@ export function FormPage(subject: Subject) {
   const before = known.get(`${kind}/${name}`);
   // A cluster that has only defaults has no object.
   const isThere = kindForms.has(kind) && (!name || before || kind === "Cluster");
-  return isThere ? <Form {...subject} before={before} /> : <Missing what={`${kind} ${name}`.trim()} />;
+  return isThere ? <Form {...subject} known={known} /> : <Missing what={`${kind} ${name}`.trim()} />;
 }
 
-/** @param before The object as it was when somebody began; its revision has a change of somebody else noticed. */
-function Form({ kind, name: oldName, hint, before }: Subject & { before: Declared | undefined }) {
+/** @param known The objects as they were when somebody began; their revisions have a change of somebody else noticed. */
+function Form({ kind, name: oldName, hint, known }: Subject & { known: ReadonlyMap<string, Declared> }) {
+  const before = known.get(`${kind}/${oldName}`);
   const { home, begin, suggest, agents, joins } = kindForms.get(kind)!;
   const type = kinds.get(kind)!.message!;
   const [typed, setTyped] = useState<Fields>(() =>
@@ -58,7 +59,7 @@ function Form({ kind, name: oldName, hint, before }: Subject & { before: Declare
   const title = `${kind}/${name}`;
   const agentName = `${spec.agent ?? ""}`;
   const agent = useAgent(agents && agentName ? `${agents === "fencing" ? "fence:" : ""}${agentName}` : "");
-  const { manifest, secrets } = withoutSecrets({ ...typed, metadata: { ...metadata, name } }, name);
+  const { manifest, secrets, restore } = withoutSecrets({ ...typed, metadata: { ...metadata, name } }, name, known);
 
   async function draft(signal: AbortSignal): Promise<Draft> {
     const read = await readManifests(JSON.stringify(manifest), signal);
@@ -69,15 +70,18 @@ function Form({ kind, name: oldName, hint, before }: Subject & { before: Declare
       ...missingOf(agent.value, spec).map((one) => ({ path: `spec.parameters.${one}`, text: "It is needed." })),
       ...(read.problems ?? []).map(({ path, text }) => ({ path, text })),
     ];
-    const objects = read.objects.map((one) => changed(one, (copy) => void (copy.metadata!.revision = before?.metadata?.revision ?? 0n)));
+    const objects = read.objects.map((one) =>
+      changed(one, (copy) => void (copy.metadata!.revision = before?.metadata?.revision ?? createOnly)),
+    );
     return {
       objects: [...secrets, ...objects, ...(joined ? joins!.objects(name, joined) : [])],
       problems: own.map((one) => ({ about: title, ...one })),
     };
   }
 
-  const isReady = name && !(isWriting && isUnread) && (!agents || agent.value || agent.failure);
-  const check = useCheck(isReady ? JSON.stringify([typed, joined]) : "", draft);
+  const isYamlAhead = isWriting && isUnread;
+  const isReady = name && !isYamlAhead && (!agents || agent.value || agent.failure);
+  const check = useCheck(isReady ? JSON.stringify([typed, manifest, joined]) : "", draft);
   const isOwn = ({ about }: FieldProblem) => about === title;
   const noun = wordsOf(kind).toLowerCase();
   return (
@@ -94,7 +98,8 @@ function Form({ kind, name: oldName, hint, before }: Subject & { before: Declare
       </div>
       <div class="halves">
         <Findings.Provider value={{ problems: check.problems.filter(isOwn), warnings: check.warnings.filter(isOwn) }}>
-          <div>
+          {/* A change of the form would replace YAML that it has not taken over. */}
+          <fieldset disabled={isYamlAhead}>
             {(!oldName || agents) && (
               <Panel title="What it is">
                 {!oldName && (
@@ -141,10 +146,12 @@ function Form({ kind, name: oldName, hint, before }: Subject & { before: Declare
             <Panel title="Notes">
               <NoteFields metadata={metadata} onChange={setMetadata} />
             </Panel>
-          </div>
+          </fieldset>
         </Findings.Provider>
         <div class="aside">
-          {isWriting && <YamlBeside manifest={manifest} fixedName={oldName} onChange={setTyped} onUnread={setUnread} />}
+          {isWriting && (
+            <YamlBeside manifest={manifest} fixedName={oldName} onChange={(next) => setTyped(restore(next))} onUnread={setUnread} />
+          )}
           <Review
             check={check}
             isShown={(one) => isOwn(one) && hasPlace(one.path)}
@@ -153,7 +160,9 @@ function Form({ kind, name: oldName, hint, before }: Subject & { before: Declare
             done={() => go(...home(name))}
           >
             {check.objects.length + check.problems.length === 0 && (
-              <p class="faint">{isReady ? "Checking …" : "Fill in the form to see what the cluster will do."}</p>
+              <p class="faint">
+                {isReady ? "Checking …" : `${isYamlAhead ? "Finish the YAML" : "Fill in the form"} to see what the cluster will do.`}
+              </p>
             )}
           </Review>
         </div>

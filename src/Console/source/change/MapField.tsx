@@ -2,7 +2,8 @@ import { useState } from "preact/hooks";
 import { allOf } from "../api/objects";
 import type { Fields, Tree } from "../manifest/tree";
 import { AddIcon, CloseIcon } from "../components/icons";
-import { Help, type Labelled, hiddenInput, plainInput } from "./Field";
+import { Help, type Labelled } from "./Field";
+import { TextInput } from "./TextInput";
 
 interface Row {
   /** Stays while the name is typed. */
@@ -14,8 +15,14 @@ interface Row {
 let lastId = 0;
 
 const rowsOf = (fields: Fields): Row[] => Object.entries(fields).map(([name, value]) => ({ id: ++lastId, name, value }));
-const fieldsOf = (rows: readonly Row[]): Fields =>
-  Object.fromEntries(rows.filter(({ name }) => name.trim()).map(({ name, value }) => [name.trim(), value]));
+
+/** Says why a row is not used; empty if it is. */
+function flawOf(row: Row, rows: readonly Row[], taken: readonly string[]): string {
+  const name = row.name.trim();
+  if (!name) return typeof row.value === "string" && row.value ? "This value is not used until it has a name." : "";
+  if (taken.includes(name)) return "This name has a field of its own above. Only the value there is used.";
+  return rows.find((one) => one.name.trim() === name) === row ? "" : "This name appears twice. Only the last value is used.";
+}
 
 /** Names with values: texts, the values of a Secret, or references to those. */
 export function MapField({
@@ -24,12 +31,17 @@ export function MapField({
   help,
   value,
   of,
+  taken = [],
   onChange,
 }: Labelled & {
   value: Fields;
   of: "texts" | "secrets" | "references";
+  /** Names that are set elsewhere in the form. */
+  taken?: readonly string[];
   onChange: (value: Fields | undefined) => void;
 }) {
+  const fieldsOf = (all: readonly Row[]): Fields =>
+    Object.fromEntries(all.map((row) => [row.name.trim(), row.value] as const).filter(([name]) => name && !taken.includes(name)));
   const [stored] = useState(() => Object.keys(value));
   const [own, setOwn] = useState(() => rowsOf(value));
   // The YAML beside the form may have changed them.
@@ -43,14 +55,14 @@ export function MapField({
       <legend>{label}</legend>
       {rows.map((row, index) => {
         const set = (part: Partial<Row>) => change(rows.with(index, { ...row, ...part }));
-        const isTwice = row.name !== "" && rows.findIndex(({ name }) => name === row.name) !== index;
+        const flaw = flawOf(row, rows, taken);
         return (
           <div key={row.id} class="pair">
             <input
               aria-label={`Name ${index + 1}`}
               placeholder="name"
               value={row.name}
-              aria-invalid={isTwice}
+              aria-invalid={flaw !== ""}
               autocomplete="off"
               spellcheck={false}
               onInput={(event) => set({ name: event.currentTarget.value })}
@@ -58,13 +70,12 @@ export function MapField({
             {of === "references" ? (
               <Reference label={`Value ${index + 1}`} value={row.value as Fields} onChange={(next) => set({ value: next })} />
             ) : (
-              <input
+              <TextInput
                 aria-label={`Value ${index + 1}`}
-                {...(of === "secrets" ? hiddenInput : plainInput)}
+                isSecret={of === "secrets"}
                 value={`${row.value}`}
-                spellcheck={false}
                 placeholder={of === "secrets" && stored.includes(row.name) ? "unchanged" : "value"}
-                onInput={(event) => set({ value: event.currentTarget.value })}
+                onChange={(next) => set({ value: next })}
               />
             )}
             <button
@@ -75,7 +86,7 @@ export function MapField({
             >
               <CloseIcon />
             </button>
-            <Help path={`${path}.${row.name}`}>{isTwice && "This name appears twice. Only the last value is used."}</Help>
+            <Help path={`${path}.${row.name}`}>{flaw}</Help>
           </div>
         );
       })}

@@ -140,24 +140,9 @@ function ValueField({ field, value, onChange, ...labelled }: Labelled & { field:
   if (referenceOf(field))
     return <ChoiceField {...labelled} {...text} options={[none, ...namesFor(field).map((name) => [name, name] as const)]} />;
   if (isScore(field) && field.jsonName === "score") return <ScoreField {...labelled} {...text} />;
-  if (field.jsonName === "ca" || field.jsonName === "text") return <LinesField {...labelled} {...text} />;
+  if (field.jsonName === "ca" || field.jsonName === "text") return <TextField {...labelled} {...text} isLong />;
   return <TextField {...labelled} {...text} placeholder={field.message?.name === "Duration" ? "as 30s or 2m" : undefined} />;
 }
-
-const LinesField = ({ path, label, help, value, onChange }: Labelled & { value: string; onChange: (value: string) => void }) => (
-  <div class="field">
-    <label for={path}>{label}</label>
-    <textarea
-      id={path}
-      rows={4}
-      value={value}
-      spellcheck={false}
-      aria-describedby={`${path}-help`}
-      onInput={(event) => onChange(event.currentTarget.value)}
-    />
-    <Help path={path}>{help}</Help>
-  </div>
-);
 
 /** Entries that can be added, taken away and put into another order. */
 function ListField({

@@ -96,11 +96,12 @@ function useOthers(spec: Fields, map: string, known: readonly AgentParameter[], 
   const [typed, setTyped] = useState<readonly string[]>([]);
   const isOther = ([name]: [string, Tree]) => typed.includes(name) || !known.some((one) => one.name === name);
   const entries = Object.entries(fieldsIn(spec[map]));
+  const kept = Object.fromEntries(entries.filter((entry) => !isOther(entry)));
   return {
     value: Object.fromEntries(entries.filter(isOther)),
+    taken: Object.keys(kept),
     onChange: (value: Fields | undefined) => {
-      const kept = Object.fromEntries(entries.filter((entry) => !isOther(entry)));
-      setTyped(Object.keys(value ?? {}).filter((name) => !(name in kept)));
+      setTyped(Object.keys(value ?? {}));
       onChange(withField(spec, map, orNone({ ...value, ...kept })));
     },
   };

@@ -1,7 +1,9 @@
+import { to } from "../app/route";
 import { withField, type Fields } from "../manifest/tree";
 import { CloseIcon } from "../components/icons";
 import { Field, useControl, type Labelled } from "./Field";
-import { typedValue } from "./secrets";
+import { typedValue, usersOf, type Reference } from "./secrets";
+import { TextInput } from "./TextInput";
 
 /** A password. One that is stored stays unless another is typed, or it is taken away. */
 export function SecretField({
@@ -10,24 +12,32 @@ export function SecretField({
   ...labelled
 }: Labelled & { value: Fields | undefined; onChange: (value: Fields | undefined) => void }) {
   const isStored = value?.secret !== undefined;
+  const users = isStored && typedValue in value ? usersOf(value as Reference) : [];
   const type = (text: string) => onChange(text || isStored ? withField(value ?? {}, typedValue, text || undefined) : undefined);
   return (
     <Field {...labelled}>
-      <span class="joined">
-        <input
+      <div class="joined">
+        <TextInput
           {...useControl(labelled.path)}
-          type="password"
-          autocomplete="new-password"
+          isSecret
           value={`${value?.[typedValue] ?? ""}`}
           placeholder={isStored ? `unchanged: ${value.key} of the secret ${value.secret}` : undefined}
-          onInput={(event) => type(event.currentTarget.value)}
+          onChange={type}
         />
         {isStored && (
           <button type="button" class="icon" aria-label={`Remove ${labelled.label}`} onClick={() => onChange(undefined)}>
             <CloseIcon />
           </button>
         )}
-      </span>
+      </div>
+      {users.length > 1 && (
+        <div class="help">
+          <p class="warnings">
+            {users.join(", ")} share the stored value, and this changes it only here. To change it for all,{" "}
+            <a href={to("edit", "Secret", `${value!.secret}`)}>edit the secret {value!.secret as string}</a>.
+          </p>
+        </div>
+      )}
     </Field>
   );
 }

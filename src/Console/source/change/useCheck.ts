@@ -7,6 +7,7 @@ import { fieldProblems, plainPath, riskOf, sentenceOf, wordsFor, type FieldProbl
 import { declared, titleOf, type Declared } from "../api/objects";
 import { useAnswer, type Answer } from "../api/useAnswer";
 import { addressProblems } from "./addresses";
+import { unseenLosses, withRevision } from "./revisions";
 
 /** A pause in typing. */
 const pauseMs = 300;
@@ -115,11 +116,14 @@ async function check(
  */
 export function useCheck(key: string, draft: (signal: AbortSignal) => Draft | Promise<Draft>): Check {
   const [old] = useState(readOldWarnings);
+  const [known] = useState(declared.value!);
   const last = useRef(open);
   const { value, failure } = useAnswer(key, async (call) => {
     await pause(pauseMs);
     call.signal.throwIfAborted();
-    return check(await draft(call.signal), old, call);
+    const { objects, problems = [], lineOf } = await draft(call.signal);
+    const losses = problems.length > 0 ? [] : objects.flatMap((one) => unseenLosses(one, known));
+    return check({ objects: objects.map((one) => withRevision(one, known)), problems: [...problems, ...losses], lineOf }, old, call);
   });
   // Problems stay while the next answer is awaited, so that the form does not jump.
   last.current =

@@ -14,7 +14,7 @@ const namedMax = 8;
 export const QuestionDialog = () => (asked.value ? <Dialog key={asked.value.question!.title} action={asked.value} /> : null);
 
 function Dialog({ action }: { action: Action }) {
-  const { title, text, dangers = [], stops = [], choice, entry, suppose, overrule, typed: wanted = "" } = action.question!;
+  const { title, text, dangers = [], stops = [], choice, entry, suppose, overrule, isRefused, typed: wanted = "" } = action.question!;
   const dialog = useRef<HTMLDialogElement>(null);
   const [answer, setAnswer] = useState(choice?.options[0]?.value ?? "");
   const [typed, setTyped] = useState("");
@@ -109,11 +109,13 @@ function Dialog({ action }: { action: Action }) {
         {overrule && isForcible && <CheckField path="force" label={overrule} value={force} onChange={setForce} />}
         <div class="actions end">
           <button type="button" onClick={() => dialog.current?.close()}>
-            {doing ? "Close" : "Cancel"}
+            {doing || isRefused ? "Close" : "Cancel"}
           </button>
-          <button type="submit" class={wanted ? "danger" : "main"} disabled={doing || isAsking || isBlocked || typed !== wanted}>
-            {doing ? "Doing it …" : action.label}
-          </button>
+          {!isRefused && (
+            <button type="submit" class={wanted ? "danger" : "main"} disabled={doing || isAsking || isBlocked || typed !== wanted}>
+              {doing ? "Doing it …" : action.label}
+            </button>
+          )}
         </div>
       </form>
     </dialog>

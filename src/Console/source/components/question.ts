@@ -31,6 +31,8 @@ export interface Question {
   text: readonly string[];
   /** What must not be overlooked, though no plan says it. */
   dangers?: readonly string[];
+  /** Whether it cannot be done here; the text says why. */
+  isRefused?: boolean;
   /** What stops at once. */
   stops?: readonly string[];
   /** Something to choose, the first value to begin with. */

@@ -1,17 +1,13 @@
-import { allOf, declared, nameOf } from "../api/objects";
+import { allOf } from "../api/objects";
 import { to } from "../app/route";
-import { differencesOf } from "../manifest/differences";
+import { usersOf } from "../change/secrets";
 import { PageHeading, Panel } from "../components/Page";
 import { create } from "./actions";
 import { ObjectTable } from "./ObjectTable";
 
+const namesOf = (titles: readonly string[]) => [...new Set(titles.map((title) => title.split("/")[1]))].join(", ");
+
 export function SecretsPage() {
-  const uses = [...(declared.value?.values() ?? [])].flatMap((object) =>
-    differencesOf(undefined, object)
-      .filter(({ path }) => path.endsWith(".secret"))
-      .map(({ after }) => ({ secret: after, user: nameOf(object) })),
-  );
-  const usersOf = (name: string) => [...new Set(uses.filter(({ secret }) => secret === name).map(({ user }) => user))].join(", ");
   return (
     <>
       <PageHeading title="Secrets" offers={create("New secret", to("new", "Secret"))}>
@@ -23,7 +19,7 @@ export function SecretsPage() {
           empty="There are none."
           columns={[
             { title: "Keys", cell: ({ spec }) => Object.keys(spec.values).sort().join(", ") },
-            { title: "Used by", cell: ({ name }) => usersOf(name) || <span class="faint">nothing</span> },
+            { title: "Used by", cell: ({ name }) => namesOf(usersOf({ secret: name })) || <span class="faint">nothing</span> },
           ]}
         />
       </Panel>

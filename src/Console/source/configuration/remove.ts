@@ -8,6 +8,7 @@ import { wordsOf } from "../manifest/help";
 import type { Action } from "../components/question";
 import { some } from "../components/words";
 import { constraintsOf } from "../resource/constraints";
+import { reasonsToKeep, volumesLeftBy } from "./parts";
 
 const meanings: Record<string, string> = {
   Resource: "A resource is stopped first. Its data is not touched.",
@@ -55,20 +56,26 @@ export function remove(titles: readonly string[]): Action {
   const names = chosen.map(nameOf);
   const kinds = [...new Set(chosen.map(kindOf))];
   const others = gone.filter((one) => !titles.includes(titleOf(one))).map((one) => `${wordsOf(kindOf(one)).toLowerCase()} ${nameOf(one)}`);
+  const [reasons, volumes] = [reasonsToKeep(gone), volumesLeftBy(gone)];
+  const refusal = { title: `${some(names, "object")} cannot be deleted here`, text: reasons, isRefused: true };
   return {
     label: "Delete",
     needs: ObjectService.method.delete,
-    question: {
-      title: `Delete ${some(names, "object")}?`,
-      text: [
-        ...(names.length > 3 ? [`These are: ${names.join(", ")}.`] : []),
-        ...kinds.flatMap((kind) => meanings[kind] ?? []),
-        ...(others.length > 0 ? [`Deleted with it: ${others.join(", ")}.`] : []),
-      ],
-      dangers: fencingDangers(gone),
-      suppose: () => ({ objects: shrunk, deleted }),
-      ...(kinds.some((kind) => typedKinds.includes(kind)) && { typed: names.length === 1 ? names[0]! : `delete ${names.length}` }),
-    },
+    question:
+      reasons.length > 0
+        ? refusal
+        : {
+            title: `Delete ${some(names, "object")}?`,
+            text: [
+              ...(names.length > 3 ? [`These are: ${names.join(", ")}.`] : []),
+              ...kinds.flatMap((kind) => meanings[kind] ?? []),
+              ...(others.length > 0 ? [`Deleted with it: ${others.join(", ")}.`] : []),
+              ...(volumes.length > 0 ? [`These volumes stay, as resources of their own: ${volumes.join(", ")}.`] : []),
+            ],
+            dangers: fencingDangers(gone),
+            suppose: () => ({ objects: shrunk, deleted }),
+            ...(kinds.some((kind) => typedKinds.includes(kind)) && { typed: names.length === 1 ? names[0]! : `delete ${names.length}` }),
+          },
     run: async () => {
       await (shrunk.length > 0 ? service.apply({ objects: shrunk, prune: deleted }) : service.delete({ objects: deleted }));
       const [page = "", name = ""] = route.value;

@@ -1,7 +1,8 @@
 // Which nodes can be fenced, and what a new device needs.
 import { object } from "../api/change";
-import { allOf } from "../api/objects";
+import { allOf, specOf } from "../api/objects";
 import { nodes } from "../api/status";
+import { freeName } from "../components/words";
 
 /** Returns the nodes that run resources and that no device can fence. */
 export function unfenced(): string[] {
@@ -21,4 +22,7 @@ export const nextLevel = (node: string) =>
 
 /** Returns the level that has a node fenced by a device. */
 export const levelFor = (device: string, node: string) =>
-  object(`${node}-${nextLevel(node)}`, { case: "fencingLevel", value: { node, level: nextLevel(node), devices: [{ device }] } });
+  object(
+    freeName(`${node}-${nextLevel(node)}`, (name) => specOf("fencingLevel", name) !== undefined),
+    { case: "fencingLevel", value: { node, level: nextLevel(node), devices: [{ device }] } },
+  );

@@ -56,10 +56,13 @@ function treeOf(message: ReflectMessage, field: DescField): Tree {
   }
 }
 
+/** A number too large for JavaScript stays a text. */
+const exactly = (value: bigint) => (Number.isSafeInteger(Number(value)) ? Number(value) : `${value}`);
+
 function singleOf(field: DescField, value: unknown): Tree {
   if (field.enum) return enumText(field.enum, value as number);
   if (value instanceof Uint8Array) return base64Encode(value);
-  if (!field.message) return isScore(field) ? scoreOf(value as number) : typeof value === "bigint" ? Number(value) : (value as Tree);
+  if (!field.message) return isScore(field) ? scoreOf(value as number) : typeof value === "bigint" ? exactly(value) : (value as Tree);
   const { message } = value as ReflectMessage;
   switch (field.message.typeName) {
     case "google.protobuf.Duration":

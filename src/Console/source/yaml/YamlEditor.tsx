@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { FieldProblem } from "../api/failures";
 import { useAgent, useAgents } from "../change/agents";
 import { placeAt } from "./place";
-import { suggestionsAt, type Suggestion } from "./suggestions";
+import { completes, suggestionsAt, type Suggestion } from "./suggestions";
 
 const linesMin = 8;
 
@@ -19,17 +19,19 @@ export function YamlEditor({
   onChange: (value: string) => void;
 }) {
   const field = useRef<HTMLTextAreaElement>(null);
-  // The caret where completion was asked for; undefined while nothing is offered.
-  const [caret, setCaret] = useState<number>();
-  const [chosen, setChosen] = useState(0);
+  // Where completion was asked for, and what the user has picked there; undefined while nothing is offered.
+  const [asked, setAsked] = useState<{ caret: number; picked?: number }>();
+  const caret = asked?.caret;
   const agents = useAgents();
   const { value: agent } = useAgent(/^\s+agent:\s*"?([\w:.@-]+)/m.exec(value)?.[1] ?? "");
   const mistakes = problems.flatMap(({ line, path, text }) => (line ? [{ line, text: path ? `${path}: ${text}` : text }] : []));
   const place = useMemo(() => (caret === undefined ? undefined : placeAt(value, caret)), [value, caret]);
   const offered = useMemo(() => (place ? suggestionsAt(place, { agents, agent }) : []), [place, agents, agent]);
   const isOpen = offered.length > 0;
-  useEffect(() => setChosen(0), [place]);
-  useEffect(() => document.getElementById(`offer-${chosen}`)?.scrollIntoView({ block: "nearest" }), [chosen]);
+  // Enter and Tab take this one. Without it they keep the word as it was typed.
+  const isAtLineEnd = (value[caret ?? 0] ?? "\n") === "\n";
+  const chosen = isOpen ? (asked?.picked ?? (isAtLineEnd && completes(offered[0]!, place!) ? 0 : undefined)) : undefined;
+  useEffect(() => void document.getElementById(`offer-${chosen}`)?.scrollIntoView({ block: "nearest" }), [chosen]);
 
   function insert(text: string, replaced = 0) {
     const input = field.current!;
@@ -42,19 +44,21 @@ export function YamlEditor({
 
   function take({ text }: Suggestion) {
     insert(text.endsWith(":") ? `${text} ` : text, place!.word.length);
-    setCaret(undefined);
+    setAsked(undefined);
   }
 
   function press(event: KeyboardEvent) {
     const input = event.currentTarget as HTMLTextAreaElement;
     const { key } = event;
-    if (key === " " && event.ctrlKey) setCaret(input.selectionStart);
-    else if (isOpen && (key === "ArrowDown" || key === "ArrowUp"))
-      setChosen((last) => (last + (key === "ArrowDown" ? 1 : offered.length - 1)) % offered.length);
-    else if (isOpen && (key === "Enter" || key === "Tab")) take(offered[chosen]!);
-    else if (isOpen && key === "Escape") setCaret(undefined);
+    if (event.isComposing) return;
+    if (key === " " && event.ctrlKey) setAsked({ caret: input.selectionStart, picked: 0 });
+    else if (isOpen && key === "ArrowDown") setAsked({ caret: caret!, picked: ((chosen ?? -1) + 1) % offered.length });
+    else if (isOpen && key === "ArrowUp") setAsked({ caret: caret!, picked: (chosen || offered.length) - 1 });
+    else if (chosen !== undefined && (key === "Enter" || key === "Tab")) take(offered[chosen]!);
+    else if (isOpen && key === "Escape") setAsked(undefined);
     else if (key === "Enter" && !event.ctrlKey) insert(`\n${indentAfter(value, input.selectionStart)}`);
-    else return;
+    // Any other key may move the caret away from the word.
+    else return setAsked(undefined);
     event.preventDefault();
     event.stopPropagation();
   }
@@ -63,7 +67,7 @@ export function YamlEditor({
     const input = event.currentTarget as HTMLTextAreaElement;
     onChange(input.value);
     const at = placeAt(input.value, input.selectionStart);
-    setCaret(at && at.word.length > 0 ? input.selectionStart : undefined);
+    setAsked(at && at.word.length > 0 ? { caret: input.selectionStart } : undefined);
   }
 
   const wrong = new Set(mistakes.map(({ line }) => line));
@@ -93,13 +97,13 @@ export function YamlEditor({
           aria-label={label}
           aria-autocomplete="list"
           aria-controls={isOpen ? "offers" : undefined}
-          aria-activedescendant={isOpen ? `offer-${chosen}` : undefined}
+          aria-activedescendant={chosen === undefined ? undefined : `offer-${chosen}`}
           aria-describedby="yaml-help"
           aria-invalid={mistakes.length > 0}
           onKeyDown={press}
           onInput={type}
-          onBlur={() => setCaret(undefined)}
-          onClick={() => setCaret(undefined)}
+          onBlur={() => setAsked(undefined)}
+          onClick={() => setAsked(undefined)}
         />
         {isOpen && (
           <div id="offers" role="listbox" aria-label="Suggestions" style={placeOf(value, caret! - place!.word.length, field.current!)}>
@@ -123,7 +127,7 @@ export function YamlEditor({
         )}
       </div>
       <p id="yaml-help" class="faint">
-        Ctrl+Space offers what can stand here.
+        Ctrl+Space offers what can stand here. The arrow keys highlight a suggestion, and Enter takes it.
       </p>
       <Mistakes
         mistakes={mistakes}

@@ -11,6 +11,8 @@ export interface Suggestion {
   text: string;
   /** What it takes or means. */
   detail: string;
+  /** Whether it is one of a fixed set of values, so that a part of it means nothing. Names and agents are not. */
+  isKeyword?: boolean;
 }
 
 const shownMax = 40;
@@ -24,11 +26,16 @@ export interface Known {
 export function suggestionsAt({ path, key, word, document }: Place, known: Known): Suggestion[] {
   const all = key === undefined ? keysIn(path, document, known) : valuesOf([...path, key], document, known);
   const wanted = word.toLowerCase();
-  return all
-    .filter(({ text }) => text.toLowerCase().includes(wanted) && text !== word)
+  const isFinished = all.some(({ text }) => text.toLowerCase() === wanted);
+  return (isFinished ? [] : all)
+    .filter(({ text }) => text.toLowerCase().includes(wanted))
     .sort((one, other) => Number(other.text.toLowerCase().startsWith(wanted)) - Number(one.text.toLowerCase().startsWith(wanted)))
     .slice(0, shownMax);
 }
+
+/** Whether a suggestion only completes a word that could not stand by itself. */
+export const completes = ({ text, isKeyword }: Suggestion, { word }: Place) =>
+  (isKeyword || text.endsWith(":")) && text.toLowerCase().startsWith(word.toLowerCase());
 
 const kindIn = (document: string) => /^kind:\s*(\w+)/m.exec(document)?.[1] ?? "";
 
@@ -71,8 +78,9 @@ function keysIn(path: readonly string[], document: string, { agent }: Known): Su
 }
 
 function valuesOf(path: readonly string[], document: string, { agents, agent }: Known): Suggestion[] {
-  const plain = (texts: readonly string[], detail = "") => texts.map((text) => ({ text, detail }));
-  if (path.join() === "kind") return plain([...kinds.keys()]);
+  const plain = (texts: readonly string[]) => texts.map((text) => ({ text, detail: "" }));
+  const keywords = (texts: readonly string[]) => texts.map((text) => ({ text, detail: "", isKeyword: true }));
+  if (path.join() === "kind") return keywords([...kinds.keys()]);
   const { field } = findField(path, document);
   if (!field) return [];
   if (field.jsonName === "agent") return plain(agents);
@@ -80,8 +88,8 @@ function valuesOf(path: readonly string[], document: string, { agents, agent }: 
     const parameter = agent?.parameters.find(({ name }) => name === path.at(-1));
     return plain(parameter?.type === AgentParameterType.BOOLEAN ? ["true", "false"] : (parameter?.options ?? []));
   }
-  if (field.enum) return plain(enumNames(field.enum));
-  if (field.scalar === ScalarType.BOOL) return plain(["true", "false"]);
+  if (field.enum) return keywords(enumNames(field.enum));
+  if (field.scalar === ScalarType.BOOL) return keywords(["true", "false"]);
   if (isScore(field)) return plain(["INFINITY", "-INFINITY"]);
   const kind = referenceOf(field);
   // Where a resource is named, a group may be.
