@@ -11,6 +11,10 @@ namespace Microkernel.Import;
 /// </summary>
 public static class SavedState
 {
+    /// <summary>Returns the CIB in a stream, of which it reads no more than the limit.</summary>
+    /// <exception cref="FormatException">There is no CIB in it, or it is damaged or too large.</exception>
+    public static string Read(Stream stream) => Read(Whole(BoundedContent.Read(stream)));
+
     /// <summary>Returns the CIB as text; of several in an archive the newest.</summary>
     /// <param name="content">The content of the file.</param>
     /// <exception cref="FormatException">There is no CIB in it, or it is damaged.</exception>
@@ -18,7 +22,7 @@ public static class SavedState
     {
         try
         {
-            var expanded = Archives.Expand(content);
+            var expanded = Whole(Archives.Expand(content));
             if (!Archives.IsArchive(expanded.Span))
             {
                 return Decode(expanded);
@@ -51,6 +55,10 @@ public static class SavedState
             return $"{e.Line}:{e.Column}: {e.Message}";
         }
     }
+
+    private static ReadOnlyMemory<byte> Whole(ReadOnlyMemory<byte> content) => content.Length <= ImportOptions.LengthMax
+        ? content
+        : throw new FormatException($"It is larger than {ImportOptions.LengthMax} bytes.");
 
     private static string Decode(ReadOnlyMemory<byte> content)
     {

@@ -1,4 +1,3 @@
-using System.Text;
 using Microkernel.Model;
 using Microkernel.Model.Yaml;
 using Microkernel.V1;
@@ -38,29 +37,14 @@ public static class ManifestReader
     /// <exception cref="ManifestException">Something is wrong; the exception lists all that was found.</exception>
     public static IReadOnlyList<Manifest> Read(Stream stream, string? file = null)
     {
-        using var reader = new StreamReader(
-            stream, new UTF8Encoding(false, throwOnInvalidBytes: true), detectEncodingFromByteOrderMarks: true, 4096,
-            true);
-        var text = new StringBuilder();
-        var buffer = new char[64 * 1024];
         try
         {
-            for (int count; (count = reader.ReadBlock(buffer)) > 0;)
-            {
-                text.Append(buffer, 0, count);
-                if (text.Length > ManifestLimits.LengthMax)
-                {
-                    throw new ProblemList(file).Fatal(
-                        0, 0, $"The text is longer than {ManifestLimits.LengthMax} characters");
-                }
-            }
+            return Read(InputText.Read(stream, file ?? "", ManifestLimits.LengthMax), file);
         }
-        catch (DecoderFallbackException e)
+        catch (BadInputException e)
         {
-            throw new ProblemList(file).Fatal(0, 0, $"Not UTF-8 text: {e.Message}");
+            throw new ProblemList(file).Fatal(0, 0, e.Reason);
         }
-
-        return Read(text.ToString(), file);
     }
 
     private static List<Manifest> ReadObjects(string text, string? file)

@@ -4,6 +4,7 @@ using Microkernel.Cli.Failures;
 using Microkernel.Cli.Help;
 using Microkernel.Cli.History;
 using Microkernel.Cli.Terminals;
+using Microkernel.Model;
 using Microkernel.Security.Tls;
 
 namespace Microkernel.Cli;
@@ -73,6 +74,12 @@ internal static class MkctlApplication
             var next = e.Next ?? (e.ExitCode == ExitCodes.Usage ? UsageErrors.HelpOf(parsed) : NextStep.Of(e.ExitCode));
             FailureWriter.Write(terminal, color, new CommandFailure(e.ExitCode, e.Message, next, e.Details));
             return e.ExitCode;
+        }
+        catch (BadInputException e)
+        {
+            FailureWriter.Write(terminal, color, new CommandFailure(
+                ExitCodes.Usage, $"{e.Message}.", "Correct the input, and run the command again."));
+            return ExitCodes.Usage;
         }
         catch (OperationCanceledException)
         {

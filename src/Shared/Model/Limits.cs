@@ -14,6 +14,9 @@ public static class Limits
     /// <summary>Characters in one file of manifests.</summary>
     public const int ManifestCharacters = 8 * MiB;
 
+    /// <summary>Characters of any other text that is read from a file or from standard input.</summary>
+    public const int InputCharacters = MiB;
+
     /// <summary>Depth to which the values of a manifest are nested.</summary>
     public const int ManifestDepth = 32;
 

@@ -1,3 +1,4 @@
+using System.Text;
 using Microkernel.Cli.Connection;
 using Microkernel.Cli.Terminals;
 
@@ -15,12 +16,14 @@ public sealed record CommandRun(int ExitCode, string Output, string Error)
     {
         using var output = new LineCountingWriter(surroundings.OnLines);
         using var error = new StringWriter();
-        using var input = new StringReader(surroundings.Input);
+        using var input = surroundings.Bytes ?? new MemoryStream(Encoding.UTF8.GetBytes(surroundings.Input));
         var terminal = new Terminal
         {
             In = input,
             Out = output,
             Error = error,
+            ReadKey = surroundings.Keys is { } keys ? keys.Dequeue : null,
+            HasKey = () => surroundings.Keys?.Count > 0,
             InIsTerminal = surroundings.IsTerminal,
             OutIsTerminal = surroundings.IsTerminal,
             ErrorIsTerminal = surroundings.IsTerminal,
@@ -58,6 +61,12 @@ public sealed record CommandRun(int ExitCode, string Output, string Error)
 public sealed record Surroundings
 {
     public string Input { get; init; } = string.Empty;
+
+    /// <summary>Gets what standard input has instead of <see cref="Input"/>.</summary>
+    public Stream? Bytes { get; init; }
+
+    /// <summary>Gets what has been typed or pasted; null where there is no keyboard.</summary>
+    public Queue<ConsoleKeyInfo>? Keys { get; init; }
 
     public bool IsTerminal { get; init; }
 

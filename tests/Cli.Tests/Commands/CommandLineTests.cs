@@ -72,7 +72,7 @@ public class CommandLineTests
     }
 
     private static RootCommand Root() => CommandTree.Create(new CommandEnvironment(
-        new Terminal { In = TextReader.Null, Out = TextWriter.Null, Error = TextWriter.Null, Environment = _ => null },
+        new Terminal { In = Stream.Null, Out = TextWriter.Null, Error = TextWriter.Null, Environment = _ => null },
         new GlobalOptions()));
 
     private static IEnumerable<string> Paths(Command command, string path)

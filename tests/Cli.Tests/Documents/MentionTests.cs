@@ -58,7 +58,7 @@ public sealed partial class MentionTests
     }
 
     private static RootCommand Root() => CommandTree.Create(new CommandEnvironment(
-        new Terminal { In = TextReader.Null, Out = TextWriter.Null, Error = TextWriter.Null, Environment = _ => null },
+        new Terminal { In = Stream.Null, Out = TextWriter.Null, Error = TextWriter.Null, Environment = _ => null },
         new GlobalOptions()));
 
     [GeneratedRegex("```sh\n.*?```", RegexOptions.Singleline)]

@@ -23,7 +23,7 @@ internal static class Confirmation
 
         terminal.Error.Write(question);
         terminal.Error.Flush();
-        var answer = terminal.In.ReadLine()?.Trim();
+        var answer = terminal.ReadLines()[0].Trim();
         return string.Equals(
             answer, wanted, wanted.Length == 1 ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal);
     }

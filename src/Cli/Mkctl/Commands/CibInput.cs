@@ -94,19 +94,15 @@ internal sealed class CibInput
     private string Read(CommandSession session)
     {
         var file = session.Value(_cib)!;
-        if (file == "-")
-        {
-            return session.Terminal.In.ReadToEnd();
-        }
-
-        if (!File.Exists(file))
+        if (file != "-" && !File.Exists(file))
         {
             throw CommandFailure.Usage("--cib", file, "a file, or - for standard input");
         }
 
         try
         {
-            return SavedState.Read(File.ReadAllBytes(file));
+            using var stream = file == "-" ? session.Terminal.In : File.OpenRead(file);
+            return SavedState.Read(stream);
         }
         catch (FormatException e)
         {

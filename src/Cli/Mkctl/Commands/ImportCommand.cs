@@ -4,6 +4,7 @@ using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Manifests;
 using Microkernel.Cli.Output;
+using Microkernel.Cli.Terminals;
 using Microkernel.Import;
 using Microkernel.Manifests;
 using Microkernel.Model;
@@ -181,7 +182,7 @@ internal sealed class ImportCommand : ClusterCommand
         var paths = session.Value(_paths) ?? [];
         if (paths is ["-"])
         {
-            return Importer.Import(session.Terminal.In.ReadToEnd(), "stdin", options);
+            return Importer.Import(session.Terminal.In, Terminal.InName, options);
         }
 
         return paths.FirstOrDefault(p => !File.Exists(p) && !Directory.Exists(p)) is { } missing

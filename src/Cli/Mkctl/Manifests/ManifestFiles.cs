@@ -1,5 +1,6 @@
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Terminals;
 using Microkernel.Manifests;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
@@ -82,7 +83,7 @@ internal static class ManifestFiles
     {
         if (file == StandardInput)
         {
-            return ManifestReader.Read(session.Terminal.In.ReadToEnd(), "stdin");
+            return ManifestReader.Read(session.Terminal.In, Terminal.InName);
         }
 
         using var stream = File.OpenRead(file);

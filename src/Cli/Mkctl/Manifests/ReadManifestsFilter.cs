@@ -1,4 +1,3 @@
-using System.Text;
 using Google.Protobuf;
 using Microkernel.Manifests;
 using Microkernel.V1;
@@ -16,17 +15,20 @@ internal static class ReadManifestsFilter
 
     public static int Run()
     {
-        using var input = new StreamReader(Console.OpenStandardInput(), Encoding.UTF8);
-        Console.Out.Write(Convert.ToBase64String(Read(input.ReadToEnd()).ToByteArray()));
+        using var input = Console.OpenStandardInput();
+        var response = Read(() => ManifestReader.Read(input));
+        Console.Out.Write(Convert.ToBase64String(response.ToByteArray()));
         return 0;
     }
 
     /// <summary>Returns the objects of a text, or its mistakes.</summary>
-    public static ReadManifestsResponse Read(string text)
+    public static ReadManifestsResponse Read(string text) => Read(() => ManifestReader.Read(text));
+
+    private static ReadManifestsResponse Read(Func<IReadOnlyList<Manifest>> read)
     {
         try
         {
-            return new ReadManifestsResponse { Objects = { ManifestReader.Read(text).Select(ObjectOf) } };
+            return new ReadManifestsResponse { Objects = { read().Select(ObjectOf) } };
         }
         catch (ManifestException e)
         {

@@ -1,5 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.Connection;
+using Microkernel.Model;
 using Microsoft.Win32.SafeHandles;
 
 namespace Microkernel.Cli.Terminals;
@@ -10,12 +11,15 @@ internal sealed class Terminal
     /// <summary>Columns that are assumed where there is no terminal, and the least that is laid out for.</summary>
     public const int DefaultWidth = 80;
 
+    /// <summary>What messages call standard input.</summary>
+    public const string InName = "stdin";
+
     private const int WidthMax = 200;
     private const int DefaultHeight = 24;
     private const int StandardOutput = 1, StandardError = 2;
 
-    /// <summary>Gets standard input.</summary>
-    public required TextReader In { get; init; }
+    /// <summary>Gets standard input, which is read like a file.</summary>
+    public required Stream In { get; init; }
 
     /// <summary>Gets standard output: results only.</summary>
     public required TextWriter Out { get; init; }
@@ -41,6 +45,9 @@ internal sealed class Terminal
     /// <summary>Gets what waits for the next key that is pressed; null where there is no keyboard.</summary>
     public Func<ConsoleKeyInfo>? ReadKey { get; init; }
 
+    /// <summary>Gets whether a key has been pressed that <see cref="ReadKey"/> has yet to return.</summary>
+    public Func<bool> HasKey { get; init; } = () => false;
+
     /// <summary>Gets variables of the environment by name; null for what is not set.</summary>
     public required Func<string, string?> Environment { get; init; }
 
@@ -57,10 +64,16 @@ internal sealed class Terminal
     public DateTimeOffset ToLocal(Timestamp moment) =>
         TimeZoneInfo.ConvertTime(moment.ToDateTimeOffset(), Time.LocalTimeZone);
 
+    /// <summary>Reads one line from a person, or else all lines of standard input.</summary>
+    /// <exception cref="BadInputException">The input is not text, or is too long.</exception>
+    public string[] ReadLines() => InIsTerminal
+        ? [InputText.ReadLine(In, InName, Limits.InputCharacters)]
+        : InputText.ReadLines(In, InName, Limits.InputCharacters);
+
     /// <summary>Creates the terminal of this process.</summary>
     public static Terminal OfProcess() => new()
     {
-        In = Console.In,
+        In = Console.OpenStandardInput(),
         Out = Output(),
         Error = IsOpen(StandardError) ? Console.Error : TextWriter.Null,
         InIsTerminal = !Console.IsInputRedirected,
@@ -69,6 +82,7 @@ internal sealed class Terminal
         Width = Console.IsOutputRedirected ? DefaultWidth : WidthOfScreen(),
         Height = () => Console.IsOutputRedirected ? DefaultHeight : Console.WindowHeight,
         ReadKey = Console.IsInputRedirected ? null : () => Console.ReadKey(intercept: true),
+        HasKey = () => Console.KeyAvailable,
         Environment = System.Environment.GetEnvironmentVariable,
     };
 

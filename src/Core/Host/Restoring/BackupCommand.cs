@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Api.Configuration;
+using Microkernel.Model;
 
 namespace Microkernel.Core.Restoring;
 
@@ -25,11 +26,18 @@ internal abstract class BackupCommand : Command
 
     protected abstract Task RunAsync(ParseResult parsed, string file, string? passphrase);
 
+    /// <summary>Reads one line, because the caller may keep the pipe open.</summary>
+    private static string ReadPassphrase()
+    {
+        using var input = Console.OpenStandardInput();
+        return InputText.ReadLine(input, "stdin", Limits.InputCharacters).TrimEnd('\r');
+    }
+
     private async Task<int> RunAsync(ParseResult parsed, string failure)
     {
         try
         {
-            var passphrase = parsed.GetValue(_passphrase) ? Console.ReadLine() ?? "" : null;
+            var passphrase = parsed.GetValue(_passphrase) ? ReadPassphrase() : null;
             await RunAsync(parsed, parsed.GetRequiredValue(_file), passphrase);
             return 0;
         }

@@ -2,6 +2,7 @@ using System.Collections;
 using System.Text;
 using Grpc.Core;
 using Microkernel.Driver;
+using Microkernel.Model;
 
 namespace Microkernel.SignIn.Passwords;
 
@@ -34,9 +35,9 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
     public static int Serve()
     {
         ProcessHardening.Apply(alsoChildren: true);
-        using var input = new StreamReader(
-            Console.OpenStandardInput(), Encoding.UTF8, detectEncodingFromByteOrderMarks: false);
-        if (input.ReadToEnd().Split('\0') is not [var name, var password, var origin, .. var rules])
+        using var input = Console.OpenStandardInput();
+        var request = InputText.Read(input, "stdin", Limits.InputCharacters);
+        if (request.Split('\0') is not [var name, var password, var origin, .. var rules])
         {
             return 2;
         }

@@ -24,7 +24,7 @@ internal static class CommandNames
     {
         var terminal = new Terminal
         {
-            In = TextReader.Null,
+            In = Stream.Null,
             Out = TextWriter.Null,
             Error = TextWriter.Null,
             Environment = _ => null,

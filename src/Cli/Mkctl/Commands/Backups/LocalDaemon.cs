@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 
@@ -58,7 +59,9 @@ internal sealed class LocalDaemon
             var error = process.StandardError.ReadToEndAsync(deadline.Token);
             if (passphrase is not null)
             {
-                await process.StandardInput.WriteLineAsync(passphrase);
+                // The writer's own encoding follows the locale.
+                await process.StandardInput.BaseStream.WriteAsync(Encoding.UTF8.GetBytes(passphrase), deadline.Token);
+                process.StandardInput.Close();
             }
 
             await process.WaitForExitAsync(deadline.Token);

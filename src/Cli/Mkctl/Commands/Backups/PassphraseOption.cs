@@ -1,7 +1,9 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Output;
+using Microkernel.Cli.Terminals;
+using Microkernel.Model;
 
 namespace Microkernel.Cli.Commands.Backups;
 
@@ -18,23 +20,36 @@ internal sealed class PassphraseOption : Option<string?>
         HelpName = "PATH";
     }
 
-    public static string ReadFile(string path) =>
-        File.Exists(path) && File.ReadLines(path).FirstOrDefault() is { Length: > 0 } line
-            ? line
-            : throw CommandFailure.Usage(Flag, path, "a file with the passphrase in its first line");
+    /// <summary>Returns the first line of a file, or of standard input for "-".</summary>
+    public static string ReadFile(CommandSession session, string path)
+    {
+        using var stream = path == "-" ? session.Terminal.In : File.Exists(path) ? File.OpenRead(path) : Stream.Null;
+        var name = path == "-" ? Terminal.InName : path;
+        if (InputText.ReadLines(stream, name, Limits.InputCharacters) is not [{ Length: > 0 } first, .. var rest])
+        {
+            throw CommandFailure.Usage(Flag, path, "a file with the passphrase in its first line");
+        }
+
+        if (rest.Length > 0)
+        {
+            session.Remark($"warning: {name} has several lines, and only the first is the passphrase.", Tone.Warning);
+        }
+
+        return first;
+    }
 
     /// <summary>Returns the passphrase; null without the option. A new one is typed twice.</summary>
     public string? Read(CommandSession session, bool isNew = false)
     {
         var path = session.Value(this);
-        if (path != "-")
+        if (path != "-" || !session.Terminal.InIsTerminal)
         {
-            return path is null ? null : ReadFile(path);
+            return path is null ? null : ReadFile(session, path);
         }
 
-        var typed = SecretOption.Ask(session, "the backup", [Key])[Key];
-        var isMistyped = isNew && session.Terminal.InIsTerminal
-            && SecretOption.Ask(session, "the backup, once more", [Key])[Key] != typed;
-        return isMistyped ? throw new CommandFailure(ExitCodes.Usage, "The two passphrases differ.") : typed;
+        var typed = InputValues.Ask(session.Terminal, isNew ? [Key, $"repeated {Key}"] : [Key], "the backup");
+        return typed[0] == typed[^1]
+            ? typed[0]
+            : throw new CommandFailure(ExitCodes.Usage, "The two passphrases differ.");
     }
 }

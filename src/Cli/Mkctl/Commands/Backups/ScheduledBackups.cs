@@ -89,7 +89,9 @@ internal sealed class ScheduledBackups(CommandSession session, string cluster, s
 
     private async Task FinishAsync(string draft, BackupSchedule schedule, LocalDaemon daemon)
     {
-        var passphrase = schedule.PassphraseFile.Length > 0 ? PassphraseOption.ReadFile(schedule.PassphraseFile) : null;
+        var passphrase = schedule.PassphraseFile.Length > 0
+            ? PassphraseOption.ReadFile(session, schedule.PassphraseFile)
+            : null;
         if (passphrase is not null)
         {
             await daemon.RunAsync(session, ["add-keys", draft], passphrase, ct);

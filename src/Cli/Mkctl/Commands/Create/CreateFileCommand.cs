@@ -78,7 +78,7 @@ internal sealed class CreateFileCommand : CreateCommand
         CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        var source = _source ??= await LocalFile.ReadAsync(session.Value(_from)!, cancellation);
+        var source = _source ??= await LocalFile.ReadAsync(session.Terminal.In, session.Value(_from)!, cancellation);
         var all = await DeclaredObjects.ListAsync(session, null, cancellation);
         var there = all.FirstOrDefault(o => o.File is not null && o.Name() == name);
         if (there is not null && !session.Value(_replace))

@@ -12,7 +12,7 @@ internal sealed class CreateSecretCommand : CreateCommand
 
     private readonly Argument<string[]> _keys = new("KEY")
     {
-        Description = "Its keys. Each value is asked for; without a terminal it is the next line of standard input.",
+        Description = "Its keys. Each value is asked for; without a terminal, standard input has a line for each.",
         Arity = ArgumentArity.OneOrMore,
     };
 
@@ -31,7 +31,7 @@ internal sealed class CreateSecretCommand : CreateCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl create secret ipmi password", "Asks for the password."),
-        ("mkctl create secret db user password < FILE", "The first two lines of a file."),
+        ("mkctl create secret db user password < FILE", "The two lines of a file."),
     ];
 
     /// <inheritdoc/>

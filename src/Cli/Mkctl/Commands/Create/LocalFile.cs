@@ -14,11 +14,11 @@ internal sealed record LocalFile(string Path, byte[] Content, UnixFileMode? Mode
     private const UnixFileMode Permissions = (UnixFileMode)0b111_111_111;
 
     /// <exception cref="CommandFailure">It cannot be read, or is too large.</exception>
-    public static async Task<LocalFile> ReadAsync(string path, CancellationToken cancellation)
+    public static async Task<LocalFile> ReadAsync(Stream input, string path, CancellationToken cancellation)
     {
         try
         {
-            await using var stream = path == "-" ? Console.OpenStandardInput() : File.OpenRead(path);
+            await using var stream = path == "-" ? input : File.OpenRead(path);
             var content = new byte[EffectiveFile.BytesMax + 1];
             var length = await stream.ReadAtLeastAsync(
                 content, content.Length, throwOnEndOfStream: false, cancellation);

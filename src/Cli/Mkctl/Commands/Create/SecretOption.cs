@@ -1,7 +1,7 @@
 using System.CommandLine;
-using System.Text;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Terminals;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Create;
@@ -15,8 +15,8 @@ internal sealed class SecretOption
     private readonly Option<string[]> _names = new("--secret")
     {
         Description =
-            "A secret parameter, such as password. You are prompted for it. Without a terminal, it is the "
-                + "next line of standard input.",
+            "A secret parameter, such as password. You are prompted for it. Without a terminal, standard input "
+                + "must have one line for each.",
         HelpName = "KEY",
     };
 
@@ -48,33 +48,10 @@ internal sealed class SecretOption
     };
 
     /// <summary>Asks for the value of each key.</summary>
-    /// <exception cref="CommandFailure">A value is missing.</exception>
-    public static Dictionary<string, string> Ask(CommandSession session, string name, IEnumerable<string> keys) =>
-        keys.Distinct().ToDictionary(key => key, key =>
-            (session.Terminal.ReadKey is { } readKey ? Type(session, $"{key} of {name}: ", readKey)
-                : session.Terminal.In.ReadLine())
-                is { Length: > 0 } value
-                ? value
-                : throw CommandFailure.Usage(key, null,
-                    "there is no value: type it, or give it as a line of standard input"));
-
-    private static string Type(CommandSession session, string question, Func<ConsoleKeyInfo> readKey)
+    /// <exception cref="CommandFailure">A value is missing, or there is more input than that.</exception>
+    public static Dictionary<string, string> Ask(CommandSession session, string name, IEnumerable<string> keys)
     {
-        session.Terminal.Error.Write(question);
-        var text = new StringBuilder();
-        for (var key = readKey(); key.Key != ConsoleKey.Enter; key = readKey())
-        {
-            if (key.Key == ConsoleKey.Backspace)
-            {
-                text.Length = Math.Max(0, text.Length - 1);
-            }
-            else if (!char.IsControl(key.KeyChar))
-            {
-                text.Append(key.KeyChar);
-            }
-        }
-
-        session.Terminal.Error.WriteLine();
-        return text.ToString();
+        var distinct = keys.Distinct().ToList();
+        return distinct.Zip(InputValues.Ask(session.Terminal, distinct, name)).ToDictionary();
     }
 }

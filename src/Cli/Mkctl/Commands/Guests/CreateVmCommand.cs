@@ -146,8 +146,8 @@ internal sealed class CreateVmCommand : StorageChangeCommand
             Profile = session.Value(_profile) ?? "",
             Firmware = session.Value(_firmware) ?? "",
             Bridges = { _network.Bridges(session) },
-            Network = await _network.ReadAsync(session, cancellation),
-            SshKeys = await LocalFiles.ReadAsync(session, _keys, cancellation) ?? "",
+            Network = _network.Read(session),
+            SshKeys = LocalFiles.Read(session, _keys) ?? "",
             Emulate = session.Value(_emulate),
             Reuse = session.Value(_reuse),
         };
@@ -168,7 +168,7 @@ internal sealed class CreateVmCommand : StorageChangeCommand
             recipe.Cpus = cpus;
         }
 
-        if (await LocalFiles.ReadAsync(session, _userData, cancellation) is { } userData)
+        if (LocalFiles.Read(session, _userData) is { } userData)
         {
             recipe.UserData = userData;
         }

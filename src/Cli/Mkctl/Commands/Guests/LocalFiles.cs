@@ -1,7 +1,7 @@
 using System.CommandLine;
-using System.Text;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Model;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -15,22 +15,23 @@ internal static class LocalFiles
         var path => Path.GetFullPath(path),
     };
 
-    public static async Task<string?> ReadAsync(
-        CommandSession session, Option<string?> option, CancellationToken cancellation)
+    public static string? Read(CommandSession session, Option<string?> option) =>
+        PathOf(session, option) is { } path ? Read(option.Name, path) : null;
+
+    public static string Read(string option, string path)
     {
         try
         {
-            return PathOf(session, option) is { } path
-                ? await File.ReadAllTextAsync(path, new UTF8Encoding(false, throwOnInvalidBytes: true), cancellation)
-                : null;
+            using var file = File.OpenRead(path);
+            return InputText.Read(file, path, Limits.InputCharacters);
         }
-        catch (DecoderFallbackException)
+        catch (BadInputException e)
         {
-            throw CommandFailure.Usage(option.Name, session.Value(option), "UTF-8 text; unpack a compressed file");
+            throw CommandFailure.Usage(option, null, e.Message);
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandFailure.Usage(option.Name, session.Value(option), $"a file that can be read: {e.Message}");
+            throw CommandFailure.Usage(option, path, $"a file that can be read: {e.Message}");
         }
     }
 }

@@ -53,14 +53,14 @@ internal sealed class NetworkOptions
     public string[] Bridges(CommandSession session) => session.Value(_bridges) ?? [];
 
     /// <summary>Returns null if cloud-init is told nothing.</summary>
-    public async Task<GuestNetwork?> ReadAsync(CommandSession session, CancellationToken cancellation)
+    public GuestNetwork? Read(CommandSession session)
     {
         var network = new GuestNetwork
         {
             Address = session.Value(_address) ?? "",
             Gateway = session.Value(_gateway) ?? "",
             Dns = { session.Value(_dns) ?? [] },
-            Config = await LocalFiles.ReadAsync(session, _config, cancellation) ?? "",
+            Config = LocalFiles.Read(session, _config) ?? "",
         };
         if (session.Value(_vlan) is { } vlan)
         {

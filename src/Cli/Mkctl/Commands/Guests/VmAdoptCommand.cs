@@ -58,7 +58,7 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
     protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
-        var definition = await ReadAsync(session.Value(_file), cancellation);
+        var definition = Read(session.Value(_file));
         var name = Storage.CheckName(session.Value(_name) ?? definition.Name, _name.Name);
         var storage = await StorageCalls.ReadAsync(session, cancellation);
         var pool = storage.PoolNamed(session.Value(_pool)!);
@@ -84,15 +84,5 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
         return objects;
     }
 
-    private async Task<LibvirtDefinition> ReadAsync(string file, CancellationToken cancellation)
-    {
-        try
-        {
-            return LibvirtDefinition.Read(file, await File.ReadAllTextAsync(file, cancellation));
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw CommandFailure.Usage(_file.Name, file, $"a file that can be read: {e.Message}");
-        }
-    }
+    private LibvirtDefinition Read(string file) => LibvirtDefinition.Read(file, LocalFiles.Read(_file.Name, file));
 }

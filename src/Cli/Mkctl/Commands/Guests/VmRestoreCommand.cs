@@ -60,7 +60,7 @@ internal sealed class VmRestoreCommand : StorageChangeCommand
             Pool = session.Value(_pool),
             Name = session.Value(_name) ?? "",
             Bridges = { _network.Bridges(session) },
-            Network = await _network.ReadAsync(session, cancellation),
+            Network = _network.Read(session),
         };
         return await RecipeCalls.ExpandAsync(session, new() { RestoredGuest = recipe }, OptionOf, cancellation);
     }

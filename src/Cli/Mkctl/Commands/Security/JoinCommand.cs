@@ -6,6 +6,7 @@ using Microkernel.Cli.Connection;
 using Microkernel.Cli.Doctor;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
+using Microkernel.Cli.Terminals;
 using Microkernel.Security.Certificates;
 using Microkernel.Security.Sealing;
 using Microkernel.Security.Tls;
@@ -107,7 +108,7 @@ internal sealed class JoinCommand : ClusterCommand
         var text = session.Value(_token);
         try
         {
-            return TokenText.Parse(text == "-" ? session.Terminal.In.ReadLine() ?? string.Empty : text);
+            return TokenText.Parse(text == "-" ? InputValues.ReadLines(session.Terminal, ["TOKEN"])[0] : text);
         }
         catch (FormatException e)
         {
