@@ -9,6 +9,9 @@ namespace Microkernel.Store;
 /// </remarks>
 public interface IKeyValueStore
 {
+    /// <summary>Gets how full it is, as far as that is known without a request.</summary>
+    StoreSpace Space { get; }
+
     /// <summary>Reads a key or a range; linearizable unless the request says serializable.</summary>
     /// <param name="request">What to read.</param>
     /// <param name="cancellationToken">Ends the wait.</param>

@@ -7,7 +7,9 @@ namespace Microkernel;
 /// <remarks>
 /// Split a change that is too large into parts, and apply the resources before the constraints that refer to them. The
 /// audit trail records changed objects in full as long as they fit into the same transaction, and otherwise only their
-/// names. All keys with their history may take as much memory as the setting <c>store-quota</c> allows.
+/// names. All keys with their history may take as much memory as the setting <c>store-quota</c> allows. The objects
+/// may take a quarter of that. The audit trail, the events, the incidents and the fencing history keep at most a
+/// sixteenth each, and drop their oldest records.
 /// </remarks>
 public static class Limits
 {

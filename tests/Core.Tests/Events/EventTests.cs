@@ -2,6 +2,7 @@ using Etcdserverpb;
 using Microkernel.Core.Tests.State;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
+using Microkernel.Store.Replication;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Tests.Events;
@@ -29,19 +30,27 @@ public sealed class EventTests
         Assert.Equal(codes[5..], await CodesAsync(state, Tables.Events));
     }
 
-    [Fact]
-    public async Task Table_WithALimit_KeepsItsNewestRows()
+    [Theory]
+    [InlineData(2, 0, 10, "4 5")]
+    [InlineData(100, 20_000, 10, "3 4 5")]
+    [InlineData(100, 20_000, 0, "3 4 5")]
+    [InlineData(100, 70_000, 0, "5")]
+    [InlineData(2, 0, 0, "1 2 3 4 5")]
+    public async Task Table_WithALimit_KeepsTheNewestRowsThatFit(int rowsMax, int rowBytes, int seconds, string kept)
     {
         await using var state = await TestState.StartAsync();
-        var table = new Table<string, Event>("notes/", KeyFormat.Name, Event.Parser) { RowsMax = 2 };
-        var rows = Enumerable.Range(1, 5).Select(number => table.Put($"{number}", new Event { Code = $"{number}" }));
+        ((ReplicatedKeyValueStore)state.Store).Options.QuotaBytes = 1 << 20;
+        var time = new ManualTime();
+        var table = new Table<string, Event>("notes/", KeyFormat.Name, Event.Parser) { RowsMax = rowsMax };
+        var trimmer = new TableTrimmer(state.Store, new LeaderWriter(state.Writer, await state.LeaderAsync()), time);
+        var rows = Enumerable.Range(1, 5).Select(number =>
+            table.Put($"{number}", new Event { Code = $"{number}", Message = new string('x', rowBytes) }));
         await state.Writer.CommitAsync(new Transaction(rows), Cancel);
-        var trimmer = new TableTrimmer(state.Store, new LeaderWriter(state.Writer, await state.LeaderAsync()));
+        time.Advance(TimeSpan.FromSeconds(seconds));
 
         await trimmer.ReconcileAsync(new ClusterSnapshot(table), Cancel);
-        await trimmer.ReconcileAsync(new ClusterSnapshot(table), Cancel);
 
-        Assert.Equal(["4", "5"], await CodesAsync(state, table));
+        Assert.Equal(kept.Split(' '), await CodesAsync(state, table));
     }
 
     private static async Task<IEnumerable<string>> CodesAsync(TestState state, Table<string, Event> table)

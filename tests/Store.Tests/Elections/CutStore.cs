@@ -13,6 +13,8 @@ internal sealed class CutStore(IKeyValueStore inner) : IKeyValueStore
         set => _isCut = value;
     }
 
+    public StoreSpace Space => inner.Space;
+
     public async ValueTask<RangeResponse> RangeAsync(RangeRequest request, CancellationToken cancellationToken)
     {
         await PassAsync(cancellationToken);

@@ -27,7 +27,7 @@ internal sealed record ObjectChange<T>(
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
     ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentLookup lookup,
-    Admission admission, PlanQuery plans, AuditTrail trail, TimeProvider time)
+    Admission admission, PlanQuery plans, AuditTrail trail, IKeyValueStore store, TimeProvider time)
 {
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
     private const int TriesMax = 10;
@@ -66,6 +66,7 @@ internal sealed class ObjectWriter(
             // Without a quorum, a dry run fails as the write would.
             var snapshot = dryRun ? await writer.ReadBarrierAsync(ct) : tracker.Current;
             var change = await prepare(snapshot);
+            ObjectsSize.Check(snapshot, change.Objects, store.Space);
             var admitted = change.Writes.Count == 0
                 ? new([])
                 : await admission.AdmitAsync(snapshot, change.Writes, force, ct);

@@ -1,3 +1,4 @@
+using Microkernel.Store;
 using Microkernel.V1;
 
 namespace Microkernel.Api.Problems;
@@ -62,6 +63,12 @@ internal static partial class Wording
         ProblemKind.Planner.About("Cluster", cluster,
             $"The planner fails, so no resource is started, stopped or recovered: {reason}",
             "Undo the last change of the configuration; 'mkctl audit' lists it. Lost nodes are still fenced.");
+
+    public static Problem StoreFilling(string cluster, StoreSpace space) =>
+        ProblemKind.StoreFull.About("Cluster", cluster,
+            $"The store's {space.QuotaBytes >> 20} MiB are nearly used up. Then clients such as Patroni cannot write.",
+            "Delete the keys that a client no longer needs, or raise store-quota on each node. "
+            + "'mkctl explain MK-STORE-FULL' shows how to find them.");
 
     public static Problem EtcdFull(string cluster, string reason) =>
         ProblemKind.Store.About("Cluster", cluster,

@@ -18,6 +18,7 @@ using Microkernel.Model.Verdicts;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Security.Tls;
+using Microkernel.Store;
 using Microkernel.V1;
 using NodeState = Microkernel.V1.NodeState;
 using Object = Microkernel.V1.Object;
@@ -28,7 +29,7 @@ namespace Microkernel.Api.StatusReporting;
 internal sealed class StatusBuilder(
     KernelContext kernel, LocalStatus local, IQuorum quorum, PeerTable peers, TransitionPublisher publisher,
     PlanQuery plans, CoreHealthMonitor cores, MemberDirectory members, NodeIdentity self, TimeProvider time,
-    TlsOptionsFactory? tls = null, UnfinishedRestore? restore = null)
+    IKeyValueStore store, TlsOptionsFactory? tls = null, UnfinishedRestore? restore = null)
 {
     private volatile Dictionary<string, Verdict> _lastVerdicts = [];
 
@@ -86,6 +87,11 @@ internal sealed class StatusBuilder(
         if (quorum.Problem is { } problem)
         {
             response.Problems.Add(problem);
+        }
+
+        if (store.Space is { IsFilling: true } space)
+        {
+            response.Problems.Add(Wording.StoreFilling(response.Cluster, space));
         }
 
         if (view.Takeover is ({ } other, { } reason, { } continuesByItself, { } hasAll))

@@ -98,8 +98,8 @@ public static class CoreSettings
             (o, v) => o.ExternalStoreAccess.Certificate = AbsolutePathOrNone(v)),
         new("store-key", "Key of store-cert, in PEM.", "", (o, v) => o.ExternalStoreAccess.Key = AbsolutePathOrNone(v)),
         new("store-quota",
-            "Memory that keys and their history may take, the same on each node; 16MiB to 64GiB. Microkernel's own "
-            + "keys take a few MB.",
+            "Memory that keys and their history may take, the same on each node; 16MiB to 64GiB. With an external "
+            + "etcd before 3.6, set it to etcd's quota.",
             "2GiB", (o, v) => o.StoreQuota = Size(v, 16L << 20, 64L << 30)),
         new("socket-group",
             "Group whose members may administer the cluster through the socket, in addition to root.", "",

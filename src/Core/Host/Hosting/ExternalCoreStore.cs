@@ -35,6 +35,7 @@ internal sealed class ExternalCoreStore : CoreStore
     public ExternalCoreStore(EtcdStoreOptions external, CoreOptions options, TimeProvider time, ILoggerFactory loggers)
     {
         (external.RequestTimeout, external.NestsTransactions, external.Advice) = (RequestTimeout, true, EtcdAdvice.For);
+        external.QuotaBytes = options.StoreQuota;
         (_cluster, _endpoints) = (options.Cluster, external.Endpoints.Count);
         _store = new EtcdKeyValueStore(external, time);
         _history = new EtcdHistory(_store, options.DataDirectory, time);

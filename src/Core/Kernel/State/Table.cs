@@ -18,7 +18,10 @@ internal abstract class Table(string path)
     /// <summary>Whether snapshots hold its rows. Other tables are read from the store, or only compared.</summary>
     public bool IsInSnapshot { get; init; } = true;
 
-    /// <summary>For a table whose keys rise with time: how many of the newest rows the leader keeps.</summary>
+    /// <summary>
+    /// For a table whose keys rise with time: how many of the newest rows the leader keeps, as far as they fit into
+    /// <see cref="StoreBudget.LogBytes"/>.
+    /// </summary>
     public int? RowsMax { get; init; }
 
     /// <summary>The index of its rows in a snapshot.</summary>

@@ -22,6 +22,10 @@ public sealed partial class EtcdHousekeeping(
     /// <summary>How often it looks.</summary>
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(5);
 
+    /// <summary>Within so many looks the leader has compacted a store that is short of space.</summary>
+    private const int LooksKept = 3;
+
+    private readonly Queue<long> _usedBytes = new(new long[LooksKept]);
     private readonly CompactionSchedule _schedule = new(new StoreOptions(), time);
     private readonly RangeRequest _probe =
         new() { Key = Google.Protobuf.ByteString.CopyFromUtf8(prefix), CountOnly = true };
@@ -43,9 +47,11 @@ public sealed partial class EtcdHousekeeping(
             var status = await store.StatusAsync(cancellationToken);
             bool isFull = status.Errors.Any(error => error.Contains("NOSPACE", StringComparison.OrdinalIgnoreCase));
             Note(isFull ? new EtcdProblem(true, $"its quota is used up by {status.DbSize >> 20} MiB") : null);
+            var space = store.Space = Measure(status);
             if (isLeader())
             {
-                await CompactAsync(revision, isFull, cancellationToken);
+                bool isShort = isFull || space.UsedBytes > space.QuotaBytes * StoreSpace.ShortAbove;
+                await CompactAsync(revision, isShort, cancellationToken);
             }
         }
         catch (RpcException e)
@@ -65,13 +71,22 @@ public sealed partial class EtcdHousekeeping(
         while (await timer.WaitForNextTickAsync(stoppingToken));
     }
 
+    /// <summary>etcd does not say how much is history, so what outlasts a compaction counts as kept.</summary>
+    private StoreSpace Measure(StatusResponse status)
+    {
+        _usedBytes.Dequeue();
+        _usedBytes.Enqueue(status.DbSizeInUse);
+        long quota = status.DbSizeQuota > 0 ? status.DbSizeQuota : store.Space.QuotaBytes;
+        return new StoreSpace(status.DbSizeInUse, _usedBytes.Min(), quota);
+    }
+
     /// <summary>
-    /// Gives up old history, or all of it when there is no space: what is left of it can then be reused.
+    /// Gives up old history, or all of it when space is short: what is left of it can then be reused.
     /// </summary>
-    private async Task CompactAsync(long revision, bool isFull, CancellationToken cancellationToken)
+    private async Task CompactAsync(long revision, bool isShort, CancellationToken cancellationToken)
     {
         long next = _schedule.Next(revision, _compacted);
-        if (isFull && _compacted < revision)
+        if (isShort && _compacted < revision)
         {
             next = revision;
         }
@@ -84,7 +99,7 @@ public sealed partial class EtcdHousekeeping(
         try
         {
             // What is to be reused at once must be gone when this is answered.
-            await store.CompactAsync(new CompactionRequest { Revision = next, Physical = isFull }, cancellationToken);
+            await store.CompactAsync(new CompactionRequest { Revision = next, Physical = isShort }, cancellationToken);
             LogCompacted(next, revision);
         }
         catch (StoreException e) when (e.Error == StoreError.Compacted)

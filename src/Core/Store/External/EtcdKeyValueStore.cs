@@ -18,7 +18,11 @@ public sealed class EtcdKeyValueStore : IKeyValueStore, IAsyncDisposable
         ArgumentNullException.ThrowIfNull(options);
         _options = options;
         _connection = new EtcdConnection(options, time ?? TimeProvider.System);
+        Space = new StoreSpace(0, 0, options.QuotaBytes);
     }
+
+    /// <inheritdoc/>
+    public StoreSpace Space { get; internal set; }
 
     /// <inheritdoc/>
     public async ValueTask<RangeResponse> RangeAsync(

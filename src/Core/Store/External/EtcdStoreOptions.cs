@@ -11,6 +11,9 @@ public sealed class EtcdStoreOptions
     /// </summary>
     public IList<string> Endpoints { get; } = [];
 
+    /// <summary>Gets or sets the quota of an etcd that does not report it. Default 2 GiB, as in etcd.</summary>
+    public long QuotaBytes { get; set; } = 2L << 30;
+
     /// <summary>Gets or sets how long a request may take; 100 milliseconds to 1 minute. Default 5 seconds.</summary>
     public TimeSpan RequestTimeout { get; set; } = TimeSpan.FromSeconds(5);
 

@@ -12,17 +12,15 @@ internal sealed class SpaceCheck(StoreReplica replica, StoreOptions options, Tim
     /// <summary>The part of the quota below which the alarm is cleared.</summary>
     private const double ClearBelow = 0.9;
 
-    /// <summary>The part of the quota above which history is given up.</summary>
-    private const double ShortAbove = 0.8;
-
     /// <summary>How often history is given up at most: watches need some time to take what is there.</summary>
     private static readonly TimeSpan ReclaimPeriod = TimeSpan.FromSeconds(1);
 
     private long? _reclaimedAt;
 
     /// <summary>Gets whether there is nothing to do until more is written; the caller holds the gate.</summary>
-    public bool IsAmple =>
-        !replica.Contents.Alarms.NoSpace && replica.Contents.Keys.SizeBytes <= options.QuotaBytes * ShortAbove;
+    public bool IsAmple => !replica.Contents.Alarms.NoSpace && !IsShort;
+
+    private bool IsShort => replica.Contents.Keys.SizeBytes > options.QuotaBytes * StoreSpace.ShortAbove;
 
     /// <summary>Returns the revision up to which history has to go because space is short, or 0.</summary>
     public long NextReclaim()
@@ -35,7 +33,7 @@ internal sealed class SpaceCheck(StoreReplica replica, StoreOptions options, Tim
         lock (replica.Gate)
         {
             var keys = replica.Contents.Keys;
-            if (keys.SizeBytes <= options.QuotaBytes * ShortAbove || keys.FirstChange > keys.Revision)
+            if (!IsShort || keys.FirstChange > keys.Revision)
             {
                 return 0;
             }

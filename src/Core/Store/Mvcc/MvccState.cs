@@ -39,6 +39,9 @@ internal sealed class MvccState(Lock gate)
     /// <summary>Gets an estimate of the memory that keys and history take, in bytes.</summary>
     public long SizeBytes { get; private set; }
 
+    /// <summary>Gets the part of <see cref="SizeBytes"/> that is not history.</summary>
+    public long LiveBytes { get; private set; }
+
     /// <summary>Gets the revision up to which superseded versions may already be gone; read without the gate.</summary>
     public long ForgottenRevision => Volatile.Read(ref _forgotten);
 
@@ -57,9 +60,8 @@ internal sealed class MvccState(Lock gate)
     /// <summary>Puts a version in place; the caller holds the gate and advances the revision when all are in.</summary>
     public void Add(byte[] key, KeyVersion version)
     {
-        _keys.Set(key, version);
+        AddBase(key, version);
         _log.Append(version);
-        SizeBytes += SizeOf(version);
     }
 
     /// <summary>Puts a key in place that has no history, while a snapshot is read.</summary>
@@ -67,6 +69,7 @@ internal sealed class MvccState(Lock gate)
     {
         _keys.Set(key, version);
         SizeBytes += SizeOf(version);
+        LiveBytes += LiveSizeOf(version) - LiveSizeOf(version.Previous);
     }
 
     public void AdvanceTo(long revision) => Revision = revision;
@@ -158,6 +161,8 @@ internal sealed class MvccState(Lock gate)
         _keys.Remove(key);
         SizeBytes -= SizeOf(change);
     }
+
+    private static long LiveSizeOf(KeyVersion? version) => version is { IsLive: true } ? SizeOf(version) : 0;
 
     private static long SizeOf(KeyVersion version) => SizeOf(version.Data);
 

@@ -26,6 +26,17 @@ internal sealed class ReplicatedKeyValueStore(
 
     public TimeProvider Time => machine.Time;
 
+    public StoreSpace Space
+    {
+        get
+        {
+            lock (_replica.Gate)
+            {
+                return new(_replica.Contents.Keys.SizeBytes, _replica.Contents.Keys.LiveBytes, options.QuotaBytes);
+            }
+        }
+    }
+
     public ValueTask<RangeResponse> RangeAsync(RangeRequest request, CancellationToken cancellationToken = default)
     {
         _rules.Enforce(request);

@@ -91,6 +91,7 @@ public static class Headlines
         ["MK-SHARED-IDENTITY"] = "% shares its identity with another node",
         ["MK-STARTS-AT-BOOT"] = "% starts by itself at boot",
         ["MK-STORE"] = "The store has a fault",
+        ["MK-STORE-FULL"] = "The store is nearly full",
         ["MK-SUPERSEDED"] = "A host has a log from before the restore",
         ["MK-TWO-NODES"] = "The cluster waits for %",
         ["MK-UNDECLARED"] = "% runs a resource that is not declared",

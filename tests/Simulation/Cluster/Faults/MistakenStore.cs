@@ -22,6 +22,8 @@ internal sealed class MistakenStore(IKeyValueStore store, PlantedMistake mistake
         _ => null,
     };
 
+    public StoreSpace Space => store.Space;
+
     public async ValueTask<RangeResponse> RangeAsync(
         RangeRequest request, CancellationToken cancellationToken = default)
     {
