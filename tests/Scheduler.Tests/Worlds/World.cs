@@ -134,7 +134,7 @@ internal sealed class World
                 MayBePromoted = false,
                 LeftAt = Nodes[action.Node].Leaving ? Now : null,
             },
-            ActionKind.Promote => done with { State = ObservedState.Promoted },
+            ActionKind.Promote => done with { State = ObservedState.Promoted, YieldsRole = false },
             ActionKind.Demote => done with
             {
                 State = done.State == ObservedState.Failed ? ObservedState.Failed : ObservedState.Started,
@@ -206,7 +206,12 @@ internal sealed class World
         var digest = declared is null ? "" : DefinitionDigest.Of(declared);
         var after = new ResourceObservation { Resource = key.Resource, State = ObservedState.Started, Digest = digest };
         return before.Digest.Length > 0 && before.Digest != digest ? after
-            : after with { FailureCount = before.FailureCount, LastFailure = before.LastFailure };
+            : after with
+            {
+                FailureCount = before.FailureCount,
+                LastFailure = before.LastFailure,
+                YieldsRole = before.YieldsRole,
+            };
     }
 
     private List<ResourceObservation> Observations(string node, List<string> declared)

@@ -71,6 +71,7 @@ internal static class FailureCounts
         record.FencedForStop = null;
         record.FailedStartRevision = 0;
         record.ShortRuns = 0;
+        record.FailedAsPrimary = null;
     }
 
     /// <summary>A record that has forgotten all failures but its last.</summary>

@@ -43,6 +43,8 @@ internal static class MonitorOutcome
         next.Unconfirmed &= response.Outcome != Outcome.Ok;
         next.NeverRan &= response.Outcome != Outcome.Ok;
         StartHistory.NoteRun(before, next, context);
+        var isDemotedByHand = !context.IsManaged && response.Outcome == Outcome.Ok;
+        FailedPrimaries.Note(next, before.Promoted && !isDemotedByHand, context.Now);
         if (!context.IsManaged)
         {
             next.Kept = ClaimRules.Kept(before, next, context.BootId);

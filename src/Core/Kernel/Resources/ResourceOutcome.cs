@@ -65,6 +65,9 @@ internal static class ResourceOutcome
         }
 
         StartHistory.NoteRun(before, next, context);
+        // A probe finds a primary gone that has died while no core watched it.
+        var hasFailedInRole = kind == Order.Probe ? isStopped : failed && kind != Order.Promote;
+        FailedPrimaries.Note(next, before.Promoted && !IsRoleUnknown(before) && hasFailedInRole, context.Now);
         next.LookedRevision = context.Revision;
         next.Since = state == before.State ? before.Since : context.Now.ToTimestamp();
         next.UnmanagedFinding = isStopped && !context.IsManaged ? before.UnmanagedFinding : "";
@@ -160,6 +163,7 @@ internal static class ResourceOutcome
             next.NeedsStop = false;
             next.NeverRan = false;
             next.ShortRuns = 0;
+            next.FailedAsPrimary = null;
             next.RanRevision = record.State == RecordedState.Started ? record.LookedRevision : record.RanRevision;
             next.Kept = KeptClaim.Unspecified;
             if (isDeclared)
@@ -185,7 +189,7 @@ internal static class ResourceOutcome
     /// <summary>Whether a cleanup changes a record.</summary>
     public static bool NeedsCleanup(ResourceRecord record) =>
         record.Failures > 0 || record.FencedForStop is not null || record.LeftAt is not null || HasStaleNeeds(record)
-        || record.NeedsStop || record.FailedStartRevision > 0;
+        || record.NeedsStop || record.FailedStartRevision > 0 || record.FailedAsPrimary is not null;
 
     /// <summary>The record after a cleanup. What had failed is probed again.</summary>
     public static ResourceRecord WithFailuresCleared(ResourceRecord before)

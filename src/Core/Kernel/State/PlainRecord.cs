@@ -20,7 +20,8 @@ internal static class PlainRecord
                 case ResourceRecord.PendingFieldNumber or ResourceRecord.UnfinishedFieldNumber
                     or ResourceRecord.ExpectedFromFieldNumber or ResourceRecord.LastFailureFieldNumber
                     or ResourceRecord.LeftAtFieldNumber or ResourceRecord.FencedForStopFieldNumber
-                    or ResourceRecord.KeptFieldNumber or ResourceRecord.FailedStartRevisionFieldNumber:
+                    or ResourceRecord.KeptFieldNumber or ResourceRecord.FailedStartRevisionFieldNumber
+                    or ResourceRecord.FailedAsPrimaryFieldNumber:
                     return false;
                 default:
                     fields.SkipLastField();

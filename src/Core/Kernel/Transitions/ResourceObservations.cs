@@ -69,6 +69,7 @@ internal static class ResourceObservations
             MayBePromoted = isAwaited || KeepsLostRole(snapshot, at, record)
                 ? Claims.IncludesRole(record)
                 : record.Promoted,
+            YieldsRole = FailedPrimaries.YieldsRole(snapshot, at, record, now),
             RoleUnknown = ResourceOutcome.IsRoleUnknown(record),
             MigratedTo = Migrations.Ended(record),
             MigratingTo = record.MigratedTo.Length > 0 ? record.MigratedTo : null,

@@ -64,6 +64,7 @@ public static class PlanInputReader
             : null,
         Unfit = seen.HasUnfit ? seen.Unfit : null,
         Doubtful = seen.Doubtful,
+        YieldsRole = seen.YieldsRole,
         RoleUnknown = seen.RoleUnknown,
         MayBePromoted = seen.MayBePromoted,
         PromotionScore = seen.HasPromotionScore ? seen.PromotionScore : null,

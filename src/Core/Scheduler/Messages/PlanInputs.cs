@@ -79,6 +79,7 @@ public static class PlanInputs
             Failures = seen.FailureCount,
             LastFailure = seen.LastFailure is { } failure ? Write(failure) : null,
             Doubtful = seen.Doubtful,
+            YieldsRole = seen.YieldsRole,
             RoleUnknown = seen.RoleUnknown,
             MayBePromoted = seen.MayBePromoted,
             LeftAt = seen.LeftAt?.ToTimestamp(),

@@ -41,6 +41,9 @@ public sealed record ResourceObservation
     /// <summary>Gets whether what failed there had the promoted role and may still have it.</summary>
     public bool MayBePromoted { get; init; }
 
+    /// <summary>Gets whether it has failed there while promoted, and a replica has kept running.</summary>
+    public bool YieldsRole { get; init; }
+
     /// <summary>Gets the promotion score that its agent reported there; null if there is none.</summary>
     public int? PromotionScore { get; init; }
 

@@ -179,7 +179,19 @@ internal sealed class CandidateFinder(ClusterState state)
         }
 
         // The agent's scores say which copy has the newest data, so a role avoids a node only while it has another.
-        scores = promoted.Any ? _avoidance.LowerRole(instance, scores) : scores;
+        var lowered = promoted.Any ? _avoidance.LowerRole(instance, scores) : scores;
+        var isPrimaryUseless = promoted.Each().Any(node => lowered[node] < scores[node]);
+        scores = lowered;
+        foreach (var node in isPrimaryUseless ? NodeSet.None : state.Usable)
+        {
+            if (declared == declared.TopLevel.Members[0] && FailedPrimary.IsOn(state, instance, node, reported[node]))
+            {
+                // Like the agent's own score, this ends with a move that an operator asks for.
+                reported[node] += FailedPrimary.Score - scores[node];
+                scores[node] = FailedPrimary.Score;
+            }
+        }
+
         return new CandidateNodes(((run.Allowed | instance.Pinned) & state.Usable) - bans.Nodes, bans, scores)
         {
             LocationBans = LocatedOf(instance.Resource).RoleBans,

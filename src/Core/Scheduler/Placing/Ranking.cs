@@ -120,12 +120,15 @@ internal static class Ranking
     }
 
     /// <summary>
-    /// Even INFINITY does not anchor a resource if another member of its placement group is banned from the node, or
-    /// has a negative score there, and can run elsewhere.
+    /// Even INFINITY does not anchor a resource if another member of its placement group is banned from the node, has
+    /// a negative score there or is a primary that has failed there, and can run elsewhere.
     /// </summary>
     private static bool IsAvoided(PlacementGroup group, Choice anchored, int node) =>
-        group.Choices.Exists(choice => choice is { IsRole: false, Set.Max: 1 } && choice != anchored
-            && (choice.Allowed - NodeSet.Of(node)).Any && (!choice.Allowed.Has(node) || choice.NodeScores[node] < 0));
+        group.Choices.Exists(choice => choice.Set.Max == 1 && choice != anchored
+            && (choice.Allowed - NodeSet.Of(node)).Any
+            && (choice.IsRole
+                ? choice.NodeScores[node] == FailedPrimary.Score
+                : !choice.Allowed.Has(node) || choice.NodeScores[node] < 0));
 
     /// <summary>
     /// A resource never yields to its own follower. The leader of an anti-colocation therefore gets the rank of the

@@ -192,7 +192,7 @@ internal sealed class Instance(Resource resource, string name, int number, int i
         if (seen is
             {
                 State: ObservedState.Stopped or ObservedState.Unknown, Pending: null, LastFailure: null,
-                FailureCount: 0, SinceFailedStart: null,
+                FailureCount: 0, SinceFailedStart: null, YieldsRole: false,
                 Unfit: null, LeftAt: null, Utilization: null, PromotionScore: null, MustRestart: false,
             })
         {
