@@ -38,6 +38,7 @@ internal sealed class ClusterWorld : IDisposable
         drawn |= (Hazards)(HazardRandom.Next(2 * (int)Hazards.Confirmations) & HazardRandom.Next(
             2 * (int)Hazards.Confirmations))
             & ~(Hazards)((2 * (int)Hazards.ManyHosts) - 1);
+        drawn |= options.Seed % 4 == 3 ? Hazards.LostPidFiles : Hazards.None;
         _hazards = options.Hazards ?? (options.Aim == ClusterAim.None ? drawn : Hazards.None);
         if (Has(Hazards.Administration) && options.Scenario is null)
         {

@@ -18,6 +18,7 @@ internal static class ClusterSearches
     [
         Of(FailedStopIsStopped, StopOrder, ClusterAim.Moves),
         Of(FailedStartNeverBegan, StopOrder, ClusterAim.Moves),
+        Of(LaterStopTrusted, Twice, ClusterAim.Moves, Hazards.LostPidFiles),
         Of(EndsEarly, Twice, ClusterAim.Moves),
         Of(OrderForgotten, StartOrder, ClusterAim.Moves),
         Of(ColocationForgotten, StartOrder, ClusterAim.Moves),

@@ -173,7 +173,7 @@ internal sealed partial class ResourceRunner(
         }
 
         var found = await CallAsync(stop.Then(Order.Probe));
-        return found.Outcome == Outcome.NotRunning ? found : response;
+        return found is { Outcome: Outcome.NotRunning, State: not ResourceState.Failed } ? found : response;
     }
 
     public async Task<(ResourceDefinition, ExecuteResponse)> MonitorAsync(
@@ -204,6 +204,12 @@ internal sealed partial class ResourceRunner(
             PeerNode = request.Peer,
             Meta = { request.Notification },
         };
+        // The driver learns this way that an operator has confirmed a failed stop.
+        if (step.Kind == Order.Probe && step.Before.Agent.Length == 0)
+        {
+            call.Meta["is-claimed"] = "false";
+        }
+
         try
         {
             var wait = ActionTimeouts.OfUnfinished(step.Before);

@@ -126,7 +126,8 @@ internal sealed partial class ResourceWorker
         ActionStep probe, ExecuteResponse response, bool hasFailed)
     {
         // A failure, or a start or stop that broke off, may have left what no monitor sees.
-        var needsStop = (hasFailed || Record.Unfinished?.Order is PendingOrder.Start or PendingOrder.Stop)
+        var needsStop = (hasFailed || response.State == ResourceState.Failed
+                || Record.Unfinished?.Order is PendingOrder.Start or PendingOrder.Stop)
             && tracker.Current.IsManagedOn(Name, self.Node);
         if (needsStop)
         {

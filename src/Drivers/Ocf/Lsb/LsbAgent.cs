@@ -7,7 +7,8 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>One init script (Linux Standard Base 3.1 and later, "Init Script Actions").</summary>
 /// <remarks>
 /// The standard says that starting what runs and stopping what does not are successes. Many scripts answer with an
-/// error all the same; then the script's own status decides, since what counts is the state that is reached.
+/// error all the same; then the script's own status decides about a start. About a stop, the host has to agree
+/// with it: see <see cref="StopEvidence"/>.
 /// </remarks>
 internal sealed class LsbAgent(string name, string path, FailureWatch watch, SystemdUnit? unit) : IResourceAgent
 {
@@ -23,7 +24,7 @@ internal sealed class LsbAgent(string name, string path, FailureWatch watch, Sys
             await TryAsync(unit.UnguardAsync, operation, cancellationToken);
         }
 
-        var result = await watch.RunAsync(operation, () => ActAsync(operation, cancellationToken));
+        var result = await watch.RunAsync(operation, () => ActAsync(operation, cancellationToken), scriptUnit: unit);
         // The report of a crash does not wait for a reload: the stop that follows guards the unit.
         if (unit is not null && result.State == ResourceState.Stopped
             && operation.Action is ResourceAction.Stop or ResourceAction.Monitor
@@ -71,7 +72,7 @@ internal sealed class LsbAgent(string name, string path, FailureWatch watch, Sys
 
             return operation.Action switch
             {
-                ResourceAction.Start or ResourceAction.Stop => await ChangeAsync(operation.Action, cancellationToken),
+                ResourceAction.Start or ResourceAction.Stop => await ChangeAsync(operation, cancellationToken),
                 ResourceAction.Monitor => LsbOutcome.OfStatus(await RunAsync("status", cancellationToken)),
                 ResourceAction.Reload =>
                     LsbOutcome.OfChange(operation.Action, await RunAsync("reload", cancellationToken)),
@@ -107,10 +108,13 @@ internal sealed class LsbAgent(string name, string path, FailureWatch watch, Sys
         return AgentTest.Report(action, result, result.ExitCode == 0 ? "success" : "failed");
     }
 
-    private async Task<ResourceResult> ChangeAsync(ResourceAction action, CancellationToken cancellationToken)
+    private async Task<ResourceResult> ChangeAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
-        var starts = action == ResourceAction.Start;
-        var result = LsbOutcome.OfChange(action, await RunAsync(starts ? "start" : "stop", cancellationToken));
+        var starts = operation.Action == ResourceAction.Start;
+        var marked = ToolEnvironment.Create();
+        marked[ResourceMark.ScriptVariable] = operation.Resource;
+        var result = LsbOutcome.OfChange(
+            operation.Action, await RunAsync(starts ? "start" : "stop", cancellationToken, marked));
         if (result.Outcome is Outcome.Ok or Outcome.TimedOut)
         {
             return result;
@@ -126,14 +130,22 @@ internal sealed class LsbAgent(string name, string path, FailureWatch watch, Sys
 
         return result with
         {
-            Outcome = Outcome.Ok,
+            Outcome = starts ? Outcome.Ok : Outcome.Failed,
             State = status.State,
             Reason = $"it answered with exit code {result.ExitCode}, but its status says that it is "
                 + (starts ? "running" : "stopped"),
         };
     }
 
-    private Task<ToolResult> RunAsync(string action, CancellationToken cancellationToken) =>
+    private Task<ToolResult> RunAsync(
+        string action, CancellationToken cancellationToken, IReadOnlyDictionary<string, string>? environment = null) =>
         Tool.RunAsync(
-            new ToolRun { Path = path, Arguments = [action], IgnoreBrokenPipe = true }, cancellationToken);
+            new ToolRun
+            {
+                Path = path,
+                Arguments = [action],
+                Environment = environment ?? ToolEnvironment.Minimal,
+                IgnoreBrokenPipe = true,
+            },
+            cancellationToken);
 }

@@ -11,6 +11,9 @@ internal sealed record ServiceAddress(IPAddress Ip, string Nic)
 {
     public bool IsPresent => Assigned().Any(one => one.Own.Address.Equals(Ip));
 
+    /// <summary>Lists the addresses of this host, without those on the loopback.</summary>
+    public static IEnumerable<IPAddress> OfHost() => Assigned().Select(one => one.Own.Address);
+
     public static bool IsAgent(string agent) =>
         agent is "ocf:heartbeat:IPaddr" or "ocf:heartbeat:IPaddr2" or "ocf:heartbeat:IPv6addr";
 

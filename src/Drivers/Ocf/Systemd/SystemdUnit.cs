@@ -106,7 +106,13 @@ internal sealed class SystemdUnit(
         Names = [.. Judged(after).Select(one => one.Id)];
         if (after.FirstOrDefault(unit => unit.Runs) is not { } left)
         {
-            return new ResourceResult(Outcome.Ok, ResourceState.Stopped);
+            // The job is "done" even if ExecStop= fails, or KillMode= or SendSIGKILL= leave processes behind.
+            var rested = before.Where(unit => unit.IsAtRest).Select(unit => unit.Name).ToList();
+            return Judged(after).Find(unit => unit.Active == "failed" && !rested.Contains(unit.Name)) is { } failed
+                ? new ResourceResult(
+                    Outcome.Failed, ResourceState.Stopped,
+                    $"{failed.Name} has failed in its stop; see 'journalctl -u {failed.Name}'")
+                : new ResourceResult(Outcome.Ok, ResourceState.Stopped);
         }
 
         if (own.Write(after[0]))

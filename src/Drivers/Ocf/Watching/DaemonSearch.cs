@@ -21,8 +21,6 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
     /// <summary>The kernel keeps so much of a name.</summary>
     private const int NameLengthMax = 15;
 
-    private const string InstanceVariable = "OCF_RESOURCE_INSTANCE=";
-
     private const string OfMonitor = "OCF_RESKEY_CRM_meta_name=monitor\0";
 
     private readonly Lazy<List<HostProcess>> _orphans = new(ListOrphans);
@@ -71,8 +69,7 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
         orphan => period.Contains(orphan.Key.Start) && !others.Any(other => other.Contains(orphan.Key.Start))
             && !IsOfAnother(orphan));
 
-    private bool IsOfAnother(HostProcess process) =>
-        process.HasInEnvironment(InstanceVariable) && !process.HasInEnvironment($"{InstanceVariable}{resource}\0");
+    private bool IsOfAnother(HostProcess process) => ResourceMark.Of(process) is { } owner && owner != resource;
 
     private static bool IsPidFile(KeyValuePair<string, string> parameter) =>
         parameter.Key.Contains("pid", StringComparison.OrdinalIgnoreCase) && parameter.Value.StartsWith('/');

@@ -21,6 +21,7 @@ internal sealed partial class FailureWatch : IDisposable
     private readonly Dictionary<string, WatchedResource> _resources = new(StringComparer.Ordinal);
     private readonly DriverSetup _setup;
     private readonly DaemonNotes _notes;
+    private readonly Footprints _footprints;
     private readonly HostEvents _host;
     private readonly ILogger _logger;
     private bool _isActive;
@@ -31,6 +32,7 @@ internal sealed partial class FailureWatch : IDisposable
     public FailureWatch(string folder, SystemdBus bus, DriverSetup setup)
     {
         (_setup, _notes) = (setup, new DaemonNotes(new ResourceNotes(folder)));
+        _footprints = new Footprints(new ResourceNotes(Path.Combine(folder, "footprints")));
         _logger = setup.Loggers.CreateLogger<FailureWatch>();
         _host = new HostEvents(bus, Report, OnAddressLost, problem => LogNotWatched(_logger, problem));
         setup.Session.Activated += TakeOver;
@@ -42,12 +44,21 @@ internal sealed partial class FailureWatch : IDisposable
     /// <param name="act">Calls the agent.</param>
     /// <param name="unit">The unit that the resource is; systemd then knows its processes.</param>
     /// <param name="start">Calls the agent's start, to put back what the restart of an interface has removed.</param>
+    /// <param name="scriptUnit">The unit that systemd may run an init script as.</param>
     public async Task<ResourceResult> RunAsync(
-        ResourceOperation operation, Func<Task<ResourceResult>> act, SystemdUnit? unit = null, Func<Task>? start = null)
+        ResourceOperation operation, Func<Task<ResourceResult>> act, SystemdUnit? unit = null, Func<Task>? start = null,
+        SystemdUnit? scriptUnit = null)
     {
         if (!_setup.Session.IsActive || operation.Action == ResourceAction.Notify)
         {
             return await act();
+        }
+
+        if (operation.Action == ResourceAction.Stop && unit is null
+            && Find(operation.Resource) is { IsSearched: false } unmonitored && unmonitored.Change != Period.Never)
+        {
+            await SearchAsync(
+                unmonitored, search => search.Daemons(unmonitored.Change, unmonitored.Inherited, operation));
         }
 
         if (operation.Action is ResourceAction.Stop or ResourceAction.MigrateTo || IsStopped(operation.Resource))
@@ -55,7 +66,7 @@ internal sealed partial class FailureWatch : IDisposable
             Forget(operation.Resource);
         }
 
-        var result = await (operation.Action switch
+        var result = await _footprints.RunAsync(operation, unit ?? scriptUnit, () => operation.Action switch
         {
             ResourceAction.Stop or ResourceAction.MigrateTo => act(),
             ResourceAction.Monitor => MonitorAsync(operation, () => LookAsync(operation, act, unit, start), unit),
@@ -183,7 +194,9 @@ internal sealed partial class FailureWatch : IDisposable
             others = [.. _resources.Values.Where(other => other != resource).Select(other => other.Change)];
         }
 
-        foreach (var process in find(new DaemonSearch(resource.Name, others)))
+        var found = find(new DaemonSearch(resource.Name, others)).ToList();
+        _footprints.Add(resource.Name, found);
+        foreach (var process in found)
         {
             lock (_lock)
             {
@@ -244,6 +257,14 @@ internal sealed partial class FailureWatch : IDisposable
             _setup.State.Publish(new ResourceChange { Resource = resource.Name, Reason = what });
         }
         LogReported(_logger, resource.Name, what);
+    }
+
+    private WatchedResource? Find(string name)
+    {
+        lock (_lock)
+        {
+            return _resources.GetValueOrDefault(name);
+        }
     }
 
     private WatchedResource Add(string name)

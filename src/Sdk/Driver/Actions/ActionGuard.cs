@@ -99,7 +99,7 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
     private static bool IsWorking(ProgramRemains program) => program.Working.Count > 0;
 
     private static bool SaysInactive(ResourceOperation operation, ResourceResult result) =>
-        result.State == ResourceState.Stopped || result.Outcome == Outcome.NotRunning
+        result.State == ResourceState.Stopped || result.Outcome == Outcome.NotRunning || result.IsDoubted
         || (operation.Action == ResourceAction.Stop && result.Outcome == Outcome.Ok);
 
     private static ResourceResult Unknown(Outcome outcome, string said, List<ProgramRemains> living)

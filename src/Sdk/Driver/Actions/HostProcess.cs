@@ -64,8 +64,15 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     public bool HasInEnvironment(string entry) =>
         Read(Key.Id, "environ")?.Contains(entry, StringComparison.Ordinal) == true;
 
+    /// <summary>Reads the entries, "NAME=value", that it was started with; empty once it has ended.</summary>
+    public string[] ReadEnvironment() => Read(Key.Id, "environ")?.Split('\0') ?? [];
+
     /// <summary>Reads its command line; empty once it has ended.</summary>
     public string[] ReadArguments() => Read(Key.Id, "cmdline")?.Split('\0') ?? [];
+
+    /// <summary>Reads the names of its control groups and of all above them, such as "nginx.service".</summary>
+    public string[] ReadControlGroups() =>
+        Read(Key.Id, "cgroup")?.Split(['/', '\n'], StringSplitOptions.RemoveEmptyEntries) ?? [];
 
     /// <summary>Sends it SIGKILL, unless it has ended.</summary>
     public void Kill()

@@ -28,5 +28,8 @@ public sealed record ResourceResult(Outcome Outcome, ResourceState State, string
     /// </summary>
     public IReadOnlyDictionary<string, int> Utilization { get; init; } = NoUtilization;
 
+    /// <summary>Whether the agent called the resource stopped, and <see cref="StopEvidence"/> overruled it.</summary>
+    internal bool IsDoubted { get; init; }
+
     private static readonly Dictionary<string, int> NoUtilization = [];
 }

@@ -22,6 +22,9 @@ public static partial class MountEvents
     public static void Follow(Action<string, string> changed, CancellationToken cancellationToken) =>
         _ = FollowAsync(File.OpenHandle(Table), Read(), changed, cancellationToken);
 
+    /// <summary>Lists the mount points that the host has now.</summary>
+    public static IEnumerable<string> Points() => Read().Select(mount => Unescape(mount.Point));
+
     private static async Task FollowAsync(
         SafeFileHandle table, HashSet<Mount> before, Action<string, string> changed,
         CancellationToken cancellationToken)

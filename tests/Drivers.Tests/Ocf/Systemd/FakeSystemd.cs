@@ -149,7 +149,7 @@ internal sealed class FakeSystemd : IPathMethodHandler, IDisposable
         {
             ("Start", false) => unit["Type"] == "oneshot" ? "inactive" : "active",
             ("Start", true) => "failed",
-            ("Stop", false) => "inactive",
+            ("Stop", false) => unit["X-StopEnds"] == "failed" ? "failed" : "inactive",
             _ => "active",
         };
         unit.Job = 0;

@@ -136,6 +136,20 @@ public sealed class SystemdAgentTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Stop_ThatLeavesAUnitFailedOfWhichTheHostShowsNothing_KeepsFailing()
+    {
+        Write(Web, "X-StopEnds=failed");
+        _systemd.Unit(Web).Active = "active";
+        await ExpectAsync(ResourceAction.Monitor, Outcome.Ok, ResourceState.Started);
+
+        await ExpectAsync(ResourceAction.Stop, Outcome.Failed, ResourceState.Failed);
+        var repeated = await _driver.ActAsync("systemd:web", ResourceAction.Stop);
+
+        Assert.Equal(Outcome.Failed, repeated.Outcome);
+        Assert.Contains("cannot show", repeated.Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Monitor_SystemdDoesNotAnswer_DoesNotSayThatNothingRuns()
     {
         Write(Web, "");

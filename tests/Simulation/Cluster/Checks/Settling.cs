@@ -28,6 +28,7 @@ internal sealed class Settling(ClusterWorld world)
             world.Operator.SetRight();
         }
 
+        world.Operator.KeepConfirmingStops();
         world.RunUntil(until, () => Objection() is null);
         SafetyOracle.Check(
             Objection() is null, "liveness", $"{limitMs / 1000} s after the last fault {Objection()}{Views()}");

@@ -27,6 +27,9 @@ internal enum AgentMood
 
     /// <summary>It does nothing, and reports that its program is not installed.</summary>
     NotInstalled,
+
+    /// <summary>A stop deletes the pid file and fails. The agent no longer sees the daemon, which lives on.</summary>
+    LosesPidFile,
 }
 
 /// <summary>How the power switch does what it is told.</summary>

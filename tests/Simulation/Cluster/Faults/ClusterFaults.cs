@@ -34,6 +34,11 @@ internal sealed class ClusterFaults(ClusterWorld world)
             Repeat(world.HazardRandom, 6000, Lie);
         }
 
+        if (world.Has(Hazards.LostPidFiles))
+        {
+            Repeat(world.HazardRandom, 20_000, LosePidFile);
+        }
+
         if (world.Has(Hazards.AllToBeFenced))
         {
             world.Harm.ExcuseAll();
@@ -338,6 +343,13 @@ internal sealed class ClusterFaults(ClusterWorld world)
     }
 
     private void Lie(SimulatedHost host) => Spoil(host, world.HazardRandom, () => AgentMood.Lies);
+
+    private void LosePidFile(SimulatedHost host)
+    {
+        var resource = Resource(world.HazardRandom);
+        world.Tell(host.Name, $"the next stop of {resource} loses its pid file");
+        world.Moods.Set(host, resource, ResourceAction.Stop, AgentMood.LosesPidFile);
+    }
 
     private void Spoil(SimulatedHost host, Random random, Func<AgentMood> draw)
     {

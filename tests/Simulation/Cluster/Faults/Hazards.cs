@@ -53,6 +53,9 @@ internal enum Hazards
     /// </summary>
     Confirmations = 4096,
 
+    /// <summary>Stops delete their pid file and fail, and the hosts show nothing of the resource "mail".</summary>
+    LostPidFiles = 8192,
+
     /// <summary>Never drawn: the operator asks for all hosts to be fenced at once, the leader among them.</summary>
     AllToBeFenced = 1 << 16,
 

@@ -103,4 +103,7 @@ internal enum PlantedMistake
 
     /// <summary>The arbiter takes back that a node has continued alone.</summary>
     AloneForgotten,
+
+    /// <summary>After a failed stop, the agent's next answer is believed without a look at the host.</summary>
+    LaterStopTrusted,
 }

@@ -160,6 +160,24 @@ internal sealed class SimulatedOperator(ClusterWorld world)
         }
     });
 
+    /// <summary>From now on, confirms each blocked resource that has ended where its host cannot show that.</summary>
+    public void KeepConfirmingStops() => world.Events.Plan(30_000, () =>
+    {
+        foreach (var (host, resource) in world.Hosts.SelectMany(_ => ClusterManifest.Resources, ValueTuple.Create))
+        {
+            if (host.Programs.FootprintOf(resource).NeedsConfirmation
+                && host.Core?.Snapshot.Resources.GetValueOrDefault(new(host.Name, resource))
+                    is { State: Microkernel.Node.V1.RecordedState.StopFailed })
+            {
+                world.Harm.Changed();
+                Ask($"confirms that {resource} is stopped on {host.Name}", core => core.Operations.Cleanup(
+                    new CleanupRequest { Resource = resource, Node = host.Name, ConfirmStopped = true }, Script.Call));
+            }
+        }
+
+        KeepConfirmingStops();
+    });
+
     /// <summary>Each change of an object counts its generation up, so every core must be at least that far.</summary>
     public void CheckNothingIsLost()
     {

@@ -25,6 +25,11 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
     /// <summary>What is on its way here alive; it shows from the beginning of its migration, as a guest does.</summary>
     private readonly HashSet<string> _incoming = [];
 
+    /// <summary>What has lost its pid file.</summary>
+    private readonly HashSet<string> _hidden = [];
+
+    private readonly Dictionary<string, SimulatedFootprint> _footprints = [];
+
     public static ExecuteResponse TimedOut => Ended(Outcome.TimedOut, ResourceState.Unspecified, "not done in time");
 
     /// <summary>Whether a demote hung, or waited for a stuck action. The stop then has to end the role.</summary>
@@ -35,8 +40,13 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
     /// <summary>The action that has not ended on a resource; null when there is none.</summary>
     public AgentProgram? Of(string resource) => _running.GetValueOrDefault(resource);
 
+    public SimulatedFootprint FootprintOf(string resource) =>
+        _footprints.GetValueOrDefault(resource) ?? (_footprints[resource] = new(world, host, resource));
+
     public void PowerOff()
     {
+        _hidden.Clear();
+        _footprints.Clear();
         _running.Clear();
         _incoming.Clear();
         HasMissedDemote = false;
@@ -104,7 +114,8 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
         parameters.TryGetValue("value", out var value) ? value : "";
 
     private bool Sees(string resource, IDictionary<string, string> parameters) =>
-        host.Active.Contains(resource) && host.StartedWith[resource] == ValueOf(parameters);
+        host.Active.Contains(resource) && !_hidden.Contains(resource)
+        && host.StartedWith[resource] == ValueOf(parameters);
 
     private SimulatedHost? PeerOf(ExecuteRequest request) => world.Hosts.FirstOrDefault(other =>
         other.Name == request.PeerNode && other.HasPower && other.HasStorage == host.HasStorage
@@ -122,7 +133,10 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
                     isSeen || !host.Active.Contains(resource), "nothing runs twice",
                     $"{resource} starts on {host.Name} beside itself");
                 host.StartedWith[resource] = ValueOf(request.Parameters);
+                _hidden.Remove(resource);
                 return Start(resource, mood);
+            case ResourceAction.Stop when isSeen && mood == AgentMood.LosesPidFile:
+                return Hide(resource);
             case ResourceAction.Stop:
                 _incoming.Remove(resource);
                 return isSeen || !host.Active.Contains(resource)
@@ -136,6 +150,7 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
                 return Stop(ClusterManifest.Promoted, mood);
             case ResourceAction.MigrateTo when isSeen && mood != AgentMood.Fails && PeerOf(request) is { } peer
                 && peer.Programs._incoming.Remove(resource):
+                peer.Programs._hidden.Remove(resource);
                 world.Truth.Moved(host, peer, resource);
                 return Ended(Outcome.Ok, ResourceState.Stopped);
             case ResourceAction.MigrateTo:
@@ -191,6 +206,21 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
         }
 
         return response;
+    }
+
+    /// <summary>The daemon ends when it has written its buffers out.</summary>
+    private ExecuteResponse Hide(string resource)
+    {
+        _hidden.Add(resource);
+        world.Tell(host.Name, $"{resource} has lost its pid file");
+        host.After(5000 + world.HazardRandom.Next(120_000), () =>
+        {
+            if (_hidden.Remove(resource) && host.Active.Contains(resource))
+            {
+                world.Truth.Ended(host, resource);
+            }
+        });
+        return Failed(1, "its daemon is still writing");
     }
 
     private ExecuteResponse Stop(string resource, AgentMood mood)

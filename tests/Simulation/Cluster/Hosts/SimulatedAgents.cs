@@ -140,8 +140,11 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
             }
         }
 
-        var program = host.Programs.Run(request);
-        await Task.Delay(TimeSpan.FromMilliseconds(program.AnswerMs + 1), time);
-        return program.Response;
+        return await host.Programs.FootprintOf(request.Resource).RunAsync(request, async () =>
+        {
+            var program = host.Programs.Run(request);
+            await Task.Delay(TimeSpan.FromMilliseconds(program.AnswerMs + 1), time);
+            return program.Response;
+        });
     }
 }
