@@ -150,13 +150,13 @@ class CareTrial(PatroniTrial):
     def put_back_older_copy(self, primary, replica):
         """Patroni counts on the synchronous replica, whose data is replaced while the database is stopped."""
         data = f"{self.database.home}/patroni"
-        self.cluster.run("mkctl disable patroni-patroni --wait")
+        self.cluster.run("mkctl disable patroni-patroni --force --wait")
         each(self.hosts, lambda host: host.run(f"cp -a {data} {data}.older"))
         self.cluster.run("mkctl enable patroni-patroni")
         self.settle()
         primary = self.database.serving()
         replica, = set(self.hosts) - {primary}
-        self.cluster.run(f"mkctl disable patroni-patroni --wait; mkctl standby {primary}")
+        self.cluster.run(f"mkctl disable patroni-patroni --force --wait; mkctl standby {primary}")
         replica.run(f"rm -r {data}; mv {data}.older {data}")
         primary.run(f"rm -r {data}.older")
         self.cluster.run("mkctl enable patroni-patroni")

@@ -47,7 +47,9 @@ internal sealed class CoreClient(IDriverSession session)
         }
 
         declared.Resource.TargetRole = TargetRole.Stopped;
-        return await objects.ApplyAsync(new() { Objects = { declared } }, options);
+
+        // The guest is off already, so what depends on it has lost it either way.
+        return await objects.ApplyAsync(new() { Objects = { declared }, Force = true }, options);
     }
 
     private async Task<T> CallAsync<T>(Func<CallInvoker, CallOptions, Task<T>> call, CancellationToken ended)

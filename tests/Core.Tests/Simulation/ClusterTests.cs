@@ -42,6 +42,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration,Routine", "--seeds", "60"));
 
     [Fact]
+    public async Task Operator_WhoForcesNothingAndForgetsEarlierCommands_LosesNoService() =>
+        Assert.Equal(0, await SimulateAsync("--hazards", "Administration,Carelessness", "--seeds", "60"));
+
+    [Fact]
     public async Task BrokenScript_GetsAHostFencedOnlyForAGain_AndInterruptsOthersSeldom() =>
         Assert.Equal(0, await SimulateAsync("--hazards", "Administration,BrokenScripts", "--seeds", "100"));
 

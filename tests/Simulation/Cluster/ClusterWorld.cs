@@ -152,6 +152,7 @@ internal sealed class ClusterWorld : IDisposable
     public IReadOnlyList<Microkernel.V1.Object> Manifest => field ??=
         !Has(Hazards.Administration) ? ClusterManifest.Of(this)
         : _options.Scenario is null && !Has(Hazards.Routine) && !Has(Hazards.BrokenScripts)
+            && !Has(Hazards.Carelessness)
             ? GeneratedConfiguration.Draw(HazardRandom, Hosts)
         : GeneratedConfiguration.Infrastructure(Hosts);
 
@@ -191,6 +192,13 @@ internal sealed class ClusterWorld : IDisposable
         {
             Harm.ExcuseAll();
             new BrokenScripts(new Script(this)).Play();
+            return;
+        }
+
+        if (Has(Hazards.Carelessness))
+        {
+            Harm.ExcuseAll();
+            new Carelessness(new Script(this)).Play(_options);
             return;
         }
 

@@ -35,7 +35,8 @@ internal sealed class FenceCommand : ClusterCommand
     {
         Description =
             "While the node answers, wait for its fence device and at least 12 s more; ending the command withdraws "
-            + "the request until then. Meant for DRBD's fence-peer handler.",
+            + "the request until then. Accepts that the node's services stay down. Meant for DRBD's fence-peer "
+            + "handler.",
     };
 
     private readonly DryRunOption _dryRun = new();

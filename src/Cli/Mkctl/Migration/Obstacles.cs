@@ -125,7 +125,7 @@ internal static class Obstacles
         .Where(resource => resource.Agent.StartsWith("dlm:", StringComparison.Ordinal) && resource.Nodes.Count > 0)
         .Select(resource => Obstacle(
             $"{resource.Name} shares locks without corosync",
-            $"Unmount what needs it: mkctl disable {resource.Name} --wait"));
+            $"Unmount what needs it: mkctl disable {resource.Name} --force --wait"));
 
     private static IEnumerable<MigrationFinding> On(
         IEnumerable<PacemakerHost> hosts, string fact, string message, string remedy) =>

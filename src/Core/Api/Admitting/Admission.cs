@@ -41,10 +41,11 @@ internal sealed class Admission(
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
     public async Task<Admitted> AdmitAsync(
-        ClusterSnapshot before, IReadOnlyList<RequestOp> writes, bool force, CancellationToken ct)
+        ClusterSnapshot before, IReadOnlyList<RequestOp> writes, bool force, CancellationToken ct,
+        bool acceptsOutages = false)
     {
         var after = before.With(writes);
-        var admitted = await CheckAsync(before, after, force, ct);
+        var admitted = await CheckAsync(before, after, force, ct, acceptsOutages);
         var refreshes = Refreshes.Writes(Refreshes.CalledFor(before, after)).Where(one => !writes.Contains(one))
             .ToList();
         return admitted with
@@ -60,15 +61,17 @@ internal sealed class Admission(
     /// <summary>Checks a change by the state that it would leave.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
     public async Task<Admitted> CheckAsync(
-        ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct)
+        ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct, bool acceptsOutages = false)
     {
         // Where the planner fails already, a change may be a step of the repair.
-        var earlierPlan = new Lazy<Plan?>(() => plans.TryPlan(before));
+        var earlierPlan = new Lazy<Plan?>(() => plans.TryPlanOnceProbed(before));
         var expected = PlanComparison.Expected(before, after);
-        var plan = plans.TryPlan(expected) ?? (earlierPlan.Value is null ? null : plans.PlanOf(after));
+        var plan = plans.TryPlanOnceProbed(expected) ?? (earlierPlan.Value is null ? null : plans.PlanOf(after));
         var change = new Change(before, after, force, new(() => survey.AskAsync(
             before, withAddresses: HostAddressRule.Added(before, after).Any(), ct)));
-        var impacts = plan is null ? [] : await ImpactsAsync(change, new(before, expected, plan, earlierPlan), ct);
+        var impacts = plan is null || acceptsOutages
+            ? []
+            : await ImpactsAsync(change, new(before, expected, plan, earlierPlan), ct);
         var risks = Enforce(await ObjectionsAsync(change, impacts, ct), impacts, force);
 
         // The wait for a node that does not answer is long enough for it to be declared lost.
@@ -78,7 +81,7 @@ internal sealed class Admission(
         {
             return await CheckAsync(
                 before with { Members = before.Members.SetItems(lost) },
-                after with { Members = after.Members.SetItems(lost) }, force, ct);
+                after with { Members = after.Members.SetItems(lost) }, force, ct, acceptsOutages);
         }
 
         return new Admitted([], plan, impacts.Count + risks.Count == 0 ? null : new V1.Assessment
@@ -98,7 +101,7 @@ internal sealed class Admission(
 
     private async Task<List<V1.Impact>> ImpactsAsync(Change change, PlanComparison comparison, CancellationToken ct)
     {
-        if (IsFencingForDrbd(change) || comparison.Interruptions.Count == 0)
+        if (comparison.Interruptions.Count == 0)
         {
             return [];
         }
@@ -107,11 +110,6 @@ internal sealed class Admission(
             ? new ImpactFinder(comparison, new Findings(change.Before)).Find()
             : await impactSurvey.FindAsync(change, comparison, ct);
     }
-
-    /// <summary>Its writes wait until then. The released handlers can be told only by the reason they give.</summary>
-    private static bool IsFencingForDrbd(Change change) => change.After.FenceRequests.Any(request =>
-        !change.Before.FenceRequests.ContainsKey(request.Key)
-        && request.Value.Reason.StartsWith("DRBD ", StringComparison.Ordinal));
 
     private async Task<List<Objection>> ObjectionsAsync(Change change, List<V1.Impact> impacts, CancellationToken ct)
     {

@@ -16,7 +16,7 @@ internal static class ImpactRule
     private static Decision Judge(Impact impact) => impact.Cause switch
     {
         ImpactCause.Requested => Decision.Accept,
-        ImpactCause.Dependent or ImpactCause.Pinned or ImpactCause.GivesWay => Decision.Warn,
+        ImpactCause.Pinned => Decision.Warn,
         ImpactCause.Outgrown => Decision.Refuse,
         _ => Decision.NeedsForce,
     };
@@ -30,7 +30,8 @@ internal static class ImpactRule
     private static string Sentence(string names, Impact impact) => impact.Effect switch
     {
         ImpactEffect.Restarts => $"this change would restart {names}, which runs on {impact.Node}. {impact.Reason}",
-        _ when impact.Cause == ImpactCause.Dependent => $"this also stops {names} on {impact.Node}: {impact.Reason}",
+        _ when impact.Cause == ImpactCause.Dependent =>
+            $"this would also stop {names} on {impact.Node}: {impact.Reason}",
         ImpactEffect.CannotLeave => $"{names} could not be stopped: {impact.Reason}",
         ImpactEffect.LosesPrimary =>
             $"{names} would be demoted on {impact.Node} and could not come back: {impact.Reason}",

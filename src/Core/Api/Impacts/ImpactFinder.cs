@@ -15,14 +15,12 @@ internal sealed class ImpactFinder(PlanComparison change, Findings findings)
         change.Before.Find(Kind.Resource, next.Name()) is { } old
         && change.Before.FingerprintOf(old) != change.After.FingerprintOf(next)));
 
-    /// <summary>Nobody knows that anything still runs on a silent node, so its fencing takes nothing away.</summary>
-    public List<Impact> Find() => findings.Silent.Any(change.Fences)
-        ? []
-        : [.. change.Interruptions.SelectMany(Of).OfType<Impact>().DistinctBy(one => (one.Resource, one.Cause))];
+    public List<Impact> Find() =>
+        [.. change.Interruptions.SelectMany(Of).OfType<Impact>().DistinctBy(one => (one.Resource, one.Cause))];
 
     private Impact?[] Of(Interruption end)
     {
-        var stays = IfNew(_actions.OfStop(end));
+        var stays = change.IsUp(end) ? IfNew(_actions.OfStop(end)) : null;
         if (change.ShortfallOf(end) is not { } shortfall)
         {
             return [stays, IfNew(_actions.OfStart(end) ?? _takeovers.Of(end) ?? RestartOf(end))];
@@ -34,7 +32,7 @@ internal sealed class ImpactFinder(PlanComparison change, Findings findings)
             lost = _takeovers.Explain(end) ?? lost;
         }
 
-        return [stays, lost is { Cause: ImpactCause.Requested } || change.HadPlace(end) ? lost : null];
+        return [stays, lost is { Cause: ImpactCause.Requested } || !change.IsLostAnyway(end) ? lost : null];
 
         Impact? IfNew(Impact? impact) => impact is null || change.HappensAnyway(end) ? null : impact;
     }
@@ -43,7 +41,7 @@ internal sealed class ImpactFinder(PlanComparison change, Findings findings)
     {
         var agent = change.After.Find(Kind.Resource, end.Resource)?.Resource.Agent;
         if (agent is null || !change.After.Agents.Of(agent).RestartNeedsConsent || !_editsResources.Value
-            || end.IsOfRole || change.ActionsOf(end.Resource, ActionKind.MigrateTo).Any())
+            || end.IsOfRole || !change.IsUp(end) || change.ActionsOf(end.Resource, ActionKind.MigrateTo).Any())
         {
             return null;
         }

@@ -3,7 +3,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Api.Impacts;
 
-/// <summary>A healthy copy that a plan stops, or whose promoted role it ends.</summary>
+/// <summary>A running or starting copy that a plan gives up, or whose promoted role it ends.</summary>
 internal sealed record Interruption(string Instance, string Node, bool IsOfRole)
 {
     public string Resource => InstanceNames.ResourceOf(Instance);

@@ -1,24 +1,16 @@
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Scheduling.Plans;
-using Microkernel.V1;
+using Microkernel.Scheduling.Rules;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Api.Impacts;
 
-/// <summary>Tells the places that an operator has declared from those that a fault has left. Pure.</summary>
+/// <summary>Tells the places that an operator has declared from those that a fault or a ban has left. Pure.</summary>
 internal static class Pins
 {
     /// <summary>A rule about what drivers report, as a failing check, is a fault and no declared place.</summary>
-    public static bool AreDeclared(Shortfall shortfall, ClusterSnapshot snapshot) => (
-        from name in shortfall.Constraints
-        from rule in snapshot.Find(Kind.Location, name)?.Location.Rules ?? []
-        from attribute in AttributesOf(rule.When).Append(rule.ScoreAttribute)
-        select attribute).All(attribute => IsDeclared(attribute, snapshot));
-
-    private static IEnumerable<string> AttributesOf(Rule? rule) => (rule?.Terms ?? [])
-        .SelectMany(term => term.Attribute is { } test ? [test.Attribute] : AttributesOf(term.Rule));
-
-    private static bool IsDeclared(string attribute, ClusterSnapshot snapshot) =>
-        attribute is "" or "#uname" or "#id" or "#kind"
-        || snapshot.OfKind(Kind.Node).Any(node => node.Node.Attributes.ContainsKey(attribute));
+    public static bool AreDeclared(Shortfall shortfall, ClusterSnapshot snapshot) => shortfall.Constraints
+        .Select(name => snapshot.Find(Kind.Location, name)).OfType<V1.Object>().All(one => !Bans.IsBan(one)
+            && one.Location.Rules.All(rule => DeclaredHosts.ReadsDeclaredAttributes(rule, snapshot.OfKind(Kind.Node))));
 }

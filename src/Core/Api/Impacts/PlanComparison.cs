@@ -9,8 +9,6 @@ namespace Microkernel.Api.Impacts;
 /// <summary>The plans with and without a change. The latter is made only if something seems to be wrong.</summary>
 internal sealed class PlanComparison(ClusterSnapshot before, ClusterSnapshot after, Plan plan, Lazy<Plan?> earlier)
 {
-    private readonly ILookup<string, PlannedAction> _actions = ByResource(plan);
-
     public ClusterSnapshot Before => before;
 
     public ClusterSnapshot After => after;
@@ -19,9 +17,11 @@ internal sealed class PlanComparison(ClusterSnapshot before, ClusterSnapshot aft
 
     /// <summary>Those of the plan with the change, stops first.</summary>
     public IReadOnlyList<Interruption> Interruptions =>
-        field ??= [.. Planned().Concat(Fenced()).OrderBy(one => one.IsOfRole).Concat(OnTheirWay()).Distinct()];
+        field ??= [.. Planned().Concat(Fenced()).OrderBy(one => one.IsOfRole).Concat(Displaced()).Distinct()];
 
-    private ILookup<string, PlannedAction> EarlierActions => field ??= ByResource(earlier.Value);
+    private Prospects With => field ??= new(plan, Copies);
+
+    private Prospects Without => field ??= new(earlier.Value, Copies);
 
     /// <summary>The state to plan with: what is sure to follow a change within moments is part of it.</summary>
     public static ClusterSnapshot Expected(ClusterSnapshot before, ClusterSnapshot after)
@@ -42,20 +42,25 @@ internal sealed class PlanComparison(ClusterSnapshot before, ClusterSnapshot aft
     public bool Fences(string node) => Fences(before, after, node);
 
     public IEnumerable<PlannedAction> ActionsOf(string resource, ActionKind kind) =>
-        _actions[resource].Where(action => action.Kind == kind);
+        With.Actions[resource].Where(action => action.Kind == kind);
 
     /// <summary>The actions that bring a service back.</summary>
-    public IEnumerable<PlannedAction> ArrivalsAfter(Interruption end) => _actions[end.Resource].Where(action =>
+    public IEnumerable<PlannedAction> ArrivalsAfter(Interruption end) => With.Actions[end.Resource].Where(action =>
         end.IsOfRole
             ? action.Kind == ActionKind.Promote
             : action.Kind is ActionKind.Start or ActionKind.MigrateFrom && action.Resource == end.Instance);
 
     /// <summary>Why the plan has no place for what ends; null if it has one.</summary>
-    public Shortfall? ShortfallOf(Interruption end) => ShortfallIn(plan, end);
+    public Shortfall? ShortfallOf(Interruption end) => With.ShortfallOf(end);
 
-    public bool HadPlace(Interruption end) => ShortfallIn(earlier.Value, end) is null;
+    /// <summary>Whether it is being stopped for good, with or without the change.</summary>
+    public bool IsLostAnyway(Interruption end) => Without.ShortfallOf(end) is not null && HappensAnyway(end);
 
-    public bool HappensAnyway(Interruption end) => EarlierActions[end.Resource].Any(action => EndOf(action) == end);
+    public bool HappensAnyway(Interruption end) => Without.Actions[end.Resource].Any(action => EndOf(action) == end);
+
+    /// <summary>Whether it runs, or its start has begun.</summary>
+    public bool IsUp(Interruption end) =>
+        RecordOf(end) is { State: RecordedState.Started } or { Pending: PendingOrder.Start };
 
     /// <summary>The copies of a resource that run well.</summary>
     public IEnumerable<Interruption> CopiesOf(string resource) => Copies[resource];
@@ -70,20 +75,14 @@ internal sealed class PlanComparison(ClusterSnapshot before, ClusterSnapshot aft
         after.FenceRequests.ContainsKey(node) && !before.FenceRequests.ContainsKey(node)
         && before.Members.GetValueOrDefault(node)?.State == MemberState.Online;
 
-    private static Shortfall? ShortfallIn(Plan? plan, Interruption end) =>
-        plan?.Demands.GetValueOrDefault(end.Resource) is { } demand && (end.IsOfRole || !demand.IsPlaced)
-            ? demand.Shortfall
-            : null;
-
-    private static ILookup<string, PlannedAction> ByResource(Plan? plan) =>
-        (plan?.Actions ?? []).ToLookup(action => InstanceNames.ResourceOf(action.Resource));
+    private ResourceRecord? RecordOf(Interruption end) =>
+        after.Resources.GetValueOrDefault(new(end.Node, end.Instance));
 
     private static Interruption? EndOf(PlannedAction action) => action.Kind is ActionKind.Stop or ActionKind.Demote
         ? new(action.Resource, action.Node, action.Kind == ActionKind.Demote)
         : null;
 
-    private IEnumerable<Interruption> Planned() => plan.Actions.Select(EndOf).OfType<Interruption>().Where(end =>
-        after.Resources.GetValueOrDefault(new(end.Node, end.Instance))?.State == RecordedState.Started);
+    private IEnumerable<Interruption> Planned() => plan.Actions.Select(EndOf).OfType<Interruption>().Where(IsUp);
 
     private IEnumerable<Interruption> Fenced() =>
         from node in after.FenceRequests.Keys.Where(Fences)
@@ -91,13 +90,23 @@ internal sealed class PlanComparison(ClusterSnapshot before, ClusterSnapshot aft
         where copy.Node == node
         select copy;
 
-    /// <summary>The services that lose their place between the stop and the start of a move.</summary>
-    private IEnumerable<Interruption> OnTheirWay() =>
-        from demand in plan.Demands
-        where demand.Value is { Instances: > 0, IsPlaced: false }
-        from node in before.Members.Keys
-        where before.Resources.GetValueOrDefault(new(node, demand.Key)) is { StartSequence: > 0, Failures: 0 }
-        from start in EarlierActions[demand.Key]
-        where start.Kind == ActionKind.Start && start.Node != node
-        select new Interruption(start.Resource, start.Node, IsOfRole: false);
+    /// <summary>
+    /// A service that is starting counts as running, also while it recovers, moves or waits for its turn. These are the
+    /// places that it would have reached without the change. Nobody expects the start of an unmanaged resource.
+    /// </summary>
+    private IEnumerable<Interruption> Displaced() =>
+        from next in after.OfKind(Kind.Resource)
+        where after.IsManaged(next) && before.Find(Kind.Resource, next.Name()) is { } old && !before.IsDisabled(old)
+        from place in LostPlacesOf(next.Name()).Concat(DivertedStartsOf(next.Name()))
+        select place;
+
+    private IEnumerable<Interruption> LostPlacesOf(string resource) =>
+        plan.Demands.GetValueOrDefault(resource)?.Shortfall is null
+            ? []
+            : Without.PlacesOf(resource).Where(place => With.ShortfallOf(place) is not null);
+
+    private IEnumerable<Interruption> DivertedStartsOf(string resource) =>
+        With.StartsOf(resource).Any() && Copies[resource].All(copy => RecordOf(copy)?.Pending == PendingOrder.Stop)
+            ? Without.StartsOf(resource).Except(With.StartsOf(resource))
+            : [];
 }

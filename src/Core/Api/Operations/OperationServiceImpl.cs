@@ -145,8 +145,7 @@ internal sealed class OperationServiceImpl(
             record.Origin = earlier is null || earlier.Origin == self.Node ? self.Node : "";
             if (!MutualFencing.IsSecond(snapshot, self.Node, request.Node))
             {
-                var admitted = await admission.AdmitAsync(
-                    snapshot, [Tables.FenceRequests.Put(request.Node, record)], IsForced(request), ct);
+                var admitted = await AdmitAsync(snapshot, request, record, ct);
                 var write = new Transaction(admitted.Writes).IfUnchanged(Tables.Members, request.Node, snapshot)
                     .IfUnchanged(Tables.FenceRequests, self.Node, snapshot);
                 if (await writer.CommitAsync(write, ct) is { } revision)
@@ -191,6 +190,16 @@ internal sealed class OperationServiceImpl(
                 + $"or switch it off by hand and say: mkctl fence confirm {request.Node}");
         }
     }
+
+    /// <summary>
+    /// DRBD's handler makes the requests that expire. Its writes wait for the fencing, so it accepts the loss of the
+    /// peer's services, but no risk to the quorum.
+    /// </summary>
+    private Task<Admitted> AdmitAsync(
+        ClusterSnapshot snapshot, FenceRequest request, FenceRequestRecord record, CancellationToken ct) =>
+        admission.AdmitAsync(
+            snapshot, [Tables.FenceRequests.Put(request.Node, record)], IsForced(request), ct,
+            acceptsOutages: request.Expires);
 
     /// <summary>A driver that asks to protect its data has no choice.</summary>
     private static bool IsForced(FenceRequest request) => request.Force || request.UnlessStopped.Length > 0;
@@ -366,8 +375,7 @@ internal sealed class OperationServiceImpl(
                 return await removals.AdmitAsync(snapshot, removal, ct);
             case { CheckedFence: { } fence }:
                 CheckCanFence(snapshot, fence);
-                var write = Tables.FenceRequests.Put(fence.Node, new FenceRequestRecord { Reason = fence.Reason });
-                return await admission.AdmitAsync(snapshot, [write], IsForced(fence), ct);
+                return await AdmitAsync(snapshot, fence, new FenceRequestRecord { Reason = fence.Reason }, ct);
             case { LostNodes: [] } when request.Assess || request.Goal is not null
                 || request.Objects.Any(found => found.Node is not null)
                 || request.Moves.Count + request.StandbyNodes.Count + request.ActiveNodes.Count > 0:

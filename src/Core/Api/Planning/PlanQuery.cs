@@ -52,11 +52,17 @@ internal sealed class PlanQuery(
     public Plan PlanOf(ClusterSnapshot supposed) => PlanOf(supposed, suppose: null).Plan;
 
     /// <summary>The same; null where the planner fails.</summary>
-    public Plan? TryPlan(ClusterSnapshot supposed)
+    public Plan? TryPlan(ClusterSnapshot supposed) => TryPlan(supposed, suppose: null);
+
+    /// <summary>The same once the busy nodes are probed. Until then, no plan touches what they run.</summary>
+    public Plan? TryPlanOnceProbed(ClusterSnapshot supposed) =>
+        TryPlan(supposed, node => ActiveState.On(supposed, node.Name).Any() ? OnceJoined(node) : node);
+
+    private Plan? TryPlan(ClusterSnapshot supposed, Func<NodeObservation, NodeObservation>? suppose)
     {
         try
         {
-            return PlanOf(supposed);
+            return PlanOf(supposed, suppose).Plan;
         }
         catch (RpcException)
         {

@@ -66,7 +66,7 @@ internal sealed class SchedulerInputs
         };
     }
 
-    private static ClusterConfiguration ConfigurationOf(ClusterSnapshot snapshot)
+    public static ClusterConfiguration ConfigurationOf(ClusterSnapshot snapshot)
     {
         if (!Configurations.TryGetValue(snapshot.Objects, out var known)
             || !ReferenceEquals(known.Deletions, snapshot.Deletions))

@@ -28,14 +28,16 @@ internal static class Locations
                 continue;
             }
 
-            var score = rule.WorthCase != LocationRule.WorthOneofCase.ScoreAttribute ? rule.Score
-                : node.Attribute(rule.ScoreAttribute) is not { } text ? Scores.MinusInfinity
-                : Scores.Add(node.ScoreOf(text), 0);
-            yield return (score, IsForRole(rule.Role == Role.Unspecified ? location.Role : rule.Role));
+            yield return (ScoreOf(rule, node), IsForRole(rule.Role == Role.Unspecified ? location.Role : rule.Role));
         }
 
         bool IsForRole(Role role) => role == Role.Promoted && resource.IsPromotable;
     }
+
+    /// <summary>Returns what a rule adds on a node where it holds.</summary>
+    public static int ScoreOf(LocationRule rule, Node node) => !rule.HasScoreAttribute ? rule.Score
+        : node.Attribute(rule.ScoreAttribute) is not { } text ? Scores.MinusInfinity
+        : Scores.Add(node.ScoreOf(text), 0);
 
     /// <summary>Returns the nodes on which it is looked for.</summary>
     public static NodeSet Discovered(ClusterState state, DeclaredResource resource)

@@ -25,7 +25,7 @@ public class OutageTests
     [Fact]
     public async Task Drain_OfAPinnedServiceBesideAnUnrelatedFailedStart_Succeeds()
     {
-        await using var cluster = await Office.AfterAsync("ban site n2; disable mail");
+        await using var cluster = await Office.AfterAsync("create location site n2 --score=-INFINITY; disable mail");
         cluster.Hosts.Failing.UnionWith(["start mail@n1", "start mail@n2"]);
         await cluster.PrepareAsync("enable mail");
 
@@ -117,7 +117,7 @@ public class OutageTests
     [InlineData("cluster stop", "cluster start")]
     public async Task Wait_ForAHostWhosePinnedServiceFailsToReturn_SaysSo(string drain, string command)
     {
-        await using var cluster = await Office.AfterAsync($"ban mail n2; {drain} --wait");
+        await using var cluster = await Office.AfterAsync($"create location mail n2 --score=-INFINITY; {drain} --wait");
         cluster.Hosts.Failing.Add("start mail@n1");
 
         var run = await cluster.RunAsync($"{command} --wait");
@@ -138,12 +138,21 @@ public class OutageTests
         Assert.Equal(ExitCodes.Unreachable, (await cluster.RunAsync($"{command} --dry-run")).ExitCode);
     }
 
-    [Fact]
-    public async Task Disable_OfWhatAnotherNeeds_SaysWhatElseStops()
+    [Theory]
+    [InlineData("", "disable ip", "this would also stop web on n1")]
+    [InlineData("ban mail n2", "standby n1", "cli-ban-mail-on-n2")]
+    [InlineData("ban mail n2", "node down n1", "mail would be stopped on n1")]
+    [InlineData("set cluster shutdownLock=true", "node down n1", "would be stopped on n1")]
+    [InlineData("unmanage ip", "fence n1 --yes", "ip is needed")]
+    public async Task Command_ThatStopsAServiceItDoesNotName_NeedsForce(string before, string command, string said)
     {
-        await using var cluster = await Office.AfterAsync();
+        await using var cluster = await Office.AfterAsync(before);
 
-        Assert.Matches("^warning: this also stops web on n1", (await cluster.RunAsync("disable ip")).Error);
+        var refused = await cluster.RunAsync(command);
+
+        Assert.Equal((ExitCodes.Refused, "n1"), (refused.ExitCode, cluster.Hosts.PlacesOf("web")));
+        Assert.Contains(said, refused.Error, StringComparison.Ordinal);
+        Assert.Equal(ExitCodes.Ok, (await cluster.RunAsync($"{command} --force --dry-run")).ExitCode);
     }
 
     [Fact]

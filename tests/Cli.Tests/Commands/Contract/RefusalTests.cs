@@ -84,7 +84,7 @@ public class RefusalTests
     [Fact]
     public async Task Standby_OfTheLastNodeThatMayRunAResource_SaysThatItStops()
     {
-        await using var cluster = await Office.AfterAsync("ban mail n2");
+        await using var cluster = await Office.AfterAsync("create location mail n2 --score=-INFINITY");
 
         var run = await cluster.RunAsync("standby n1");
 
@@ -97,7 +97,7 @@ public class RefusalTests
     [InlineData("node down n1")]
     public async Task Wait_AServiceIsTiedToTheDrainedNode_SucceedsAndNamesIt(string command)
     {
-        await using var cluster = await Office.AfterAsync("ban mail n2");
+        await using var cluster = await Office.AfterAsync("create location mail n2 --score=-INFINITY");
 
         var run = await cluster.RunAsync($"{command} --wait");
 
@@ -121,7 +121,7 @@ public class RefusalTests
     [InlineData("ban mail n2", "standby n1 --force")]
     [InlineData("ban mail n2; ban mail n1 --force", "standby n1")]
     [InlineData("standby n2", "standby n1 --force")]
-    [InlineData("ban mail n2; set cluster shutdownLock=true", "node down n1")]
+    [InlineData("ban mail n2; set cluster shutdownLock=true", "node down n1 --force")]
     public async Task Wait_AServiceIsDownAsAskedOrAsBefore_Succeeds(string before, string command)
     {
         await using var cluster = await Office.AfterAsync(before);

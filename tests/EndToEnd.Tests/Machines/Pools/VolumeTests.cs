@@ -111,7 +111,7 @@ public sealed class VolumeTests : PoolTest
 
     private async Task OnlyDestroyRemovesDataAsync()
     {
-        await MkctlAsync("disable data --wait");
+        await MkctlAsync("disable data --force --wait");
         await MkctlAsync("delete colocation data-with-fast data-files-with-data");
         await MkctlAsync("delete order data-after-fast data-files-after-data");
         await MkctlAsync("delete resource data data-files --wait");

@@ -12,7 +12,7 @@ namespace Simulation.Cluster.Administration;
 
 /// <summary>
 /// Checks what one command does to a steady cluster. It excuses only the stops that its preview announced, and unless
-/// it is forced it costs neither the quorum nor a service whose start cannot follow.
+/// it is forced it costs neither the quorum nor a service.
 /// </summary>
 internal sealed class Consequences
 {
@@ -21,6 +21,7 @@ internal sealed class Consequences
     private readonly Site _site;
     private readonly IMessage _request;
     private readonly ClusterSnapshot _before;
+    private readonly ServedServices _served;
     private readonly GetPlanResponse _idle;
     private readonly GetPlanResponse? _preview;
     private readonly bool _isForeseeable;
@@ -31,6 +32,7 @@ internal sealed class Consequences
         _site = site;
         _request = request;
         _before = site.Leader!.Snapshot;
+        _served = new ServedServices(site);
         _idle = site.Plan(new GetPlanRequest());
         _isForeseeable = site.World.Agents!.Failures.Count == 0 && site.Services.Copies.All(IsKnown)
             && _before.Resources.Values.All(record => record is { LastFailure: null, UnmanagedFinding: "" });
@@ -56,6 +58,10 @@ internal sealed class Consequences
         if (_isForeseeable && _site.Leader is { } leader)
         {
             CheckStops(leader.Snapshot);
+        }
+        if (!IsForced && _isForeseeable)
+        {
+            _served.CheckAfter(_request);
         }
         if (!IsForced && _isForeseeable && _before.Removals.IsEmpty && !_before.Objects.Values.Any(IsLeaving)
             && _request is SetLeaveRequest { AllNodes: false } or RemoveNodeRequest or LeaveRequest or ApplyRequest)

@@ -210,7 +210,7 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(2, Hazards.Administration)]
-    public static void Drain_WithoutRoomElsewhere_IsRefusedUnlessAPriorityDecides(Script script)
+    public static void Drain_WithoutRoomElsewhere_NeedsForceEvenIfAPriorityDecides(Script script)
     {
         var site = new Mistakes(script);
         const string Large = "utilization: { memory: 6 }";
@@ -220,7 +220,8 @@ internal sealed partial class Mistakes
         Expect(!site.Call(new SetStandbyRequest { Node = "n1", Standby = true }));
         Expect(!site.Apply("Node n1 = utilization: { memory: 4 }") && site.Places == "x@n1 y@n2");
         site.Apply($"Resource db = parameters: {{ id: x }}, {Large}, priority: 1");
-        Expect(site.Call(new SetStandbyRequest { Node = "n1", Standby = true }) && site.Places == "x@n2");
+        Expect(!site.Call(new SetStandbyRequest { Node = "n1", Standby = true }));
+        Expect(site.Call(new SetStandbyRequest { Node = "n1", Standby = true, Force = true }) && site.Places == "x@n2");
     }
 
     [Scenario(2, Hazards.Administration)]

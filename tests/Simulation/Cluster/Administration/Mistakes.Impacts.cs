@@ -6,6 +6,7 @@ using Simulation.Cluster.Faults;
 using Simulation.Cluster.Fields;
 using Simulation.Cluster.Scenarios;
 using static Simulation.Cluster.Scenarios.Script;
+using PendingOrder = Microkernel.Node.V1.PendingOrder;
 
 namespace Simulation.Cluster.Administration;
 
@@ -46,15 +47,115 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(2, Hazards.Administration)]
-    public static void Impact_OfDrainingAPinnedService_IsAcceptedAndNamedWithItsDependents(Script script)
+    public static void Impact_OfDrainingAPinnedService_IsAcceptedForItsGroupAlone(Script script)
     {
         var site = new Mistakes(script);
         site.Apply($"{OffSecond}; Resource web = parameters: {{ id: y }}; Order after = first: db, then: web");
+        Expect(site.WouldRefuse(new() { StandbyNodes = { "n1" } }));
+        Expect(site.Delete("Order after") && site.Apply("Group shop = members: [db, web]"));
 
         var assessment = site.Standby("n1", force: false);
 
-        Expect(assessment is { AcceptedRisks: [], Warnings.Count: 2 });
+        Expect(assessment.AcceptedRisks.Count == 0);
         Expect(assessment.Impacts is [{ Cause: ImpactCause.Pinned }, { Cause: ImpactCause.Pinned }]);
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfADrain_IsAcceptedOnlyWhereADeclarationLeavesOneHost(Script script)
+    {
+        var site = new Mistakes(script);
+        const string OnSecond = "{ attribute: { attribute: '#uname', comparison: Equal, value: n2 } }";
+        const string Always = "{ date: { start: '2000-01-01T00:00:00Z' } }";
+        (string Name, string Spec, bool Pins)[] locations =
+        [
+            ("one", "node: n2, score: -10", true),
+            ("one", "node: n1, score: 1, discovery: Exclusive", true),
+            ("one", $"rules: [{{ score: -INFINITY, when: {{ terms: [{OnSecond}] }} }}]", true),
+            ("one", $"rules: [{{ score: -INFINITY, when: {{ terms: [{OnSecond}, {Always}] }} }}]", false),
+            ("cli-ban-db-on-n2", "node: n2, score: -INFINITY", false),
+        ];
+        foreach (var (name, spec, pins) in locations)
+        {
+            Expect(site.Apply($"Location {name} = resource: db, {spec}"), spec);
+            Expect(site.WouldRefuse(new() { StandbyNodes = { "n1" } }) != pins, spec);
+            site.Delete($"Location {name}");
+        }
+
+        Expect(!site.Apply($"{OffSecond}; Node n1 = standby: true"));
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Impact_OfDrainingBothHostsOfAService_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Location three = resource: db, node: n3, score: -INFINITY");
+
+        Expect(!site.Apply("Node n1 = standby: true; Node n2 = standby: true") && site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfJoiningAStoppedGroup_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Resource web = parameters: { id: y }; Group shop = members: [web], targetRole: Stopped");
+
+        Expect(!site.Apply("Group shop = members: [db, web], targetRole: Stopped") && site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfGivingWayToAHigherPriority_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Node n1 = utilization: { cpu: 1 }; Resource db = parameters: { id: x }, utilization: { cpu: 1 }");
+
+        Expect(!site.Apply("Resource web = priority: 10, utilization: { cpu: 1 }") && site.Places == "x@n1");
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OnAServiceThatIsStarting_NeedsForceButMaintenanceDoesNot(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Node n2 = standby: true");
+        script.World.Agents!.Slow = "db";
+        site.Services.End(site.Services.Copies.Single());
+        script.Within(60, () => site.First.Core!.Snapshot.Resources[new("n1", "db")].Pending == PendingOrder.Start);
+
+        Expect(site.WouldRefuse(new() { StandbyNodes = { "n1" } }));
+        Expect(site.WouldRefuse(new() { Objects = { Stage.Read(OffFirst) }, Assess = true }));
+        Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n1" } }));
+        Expect(site.Apply("Resource db = parameters: { id: x }, maintenance: true"));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OnAServiceThatIsBeingProbed_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Node n2 = standby: true");
+        script.World.Agents!.Hanging = "db";
+        site._commands.Call(site.First.Core!, new RefreshRequest());
+
+        Expect(!site._commands.Call(site.First.Core!, new SetStandbyRequest { Node = "n1", Standby = true }));
+    }
+
+    [Scenario(2, Hazards.Administration)]
+    public static void Impact_OfFencingTheHostOfAnUnmanagedService_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply("Resource db = parameters: { id: x }, managed: false");
+
+        Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n1" } }));
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Impact_OfFencingTheOnlyHostWhileItsCoreIsDown_NeedsForce(Script script)
+    {
+        var site = new Mistakes(script);
+        site.Apply($"{OffSecond}; Location three = resource: db, node: n3, score: -INFINITY");
+        site.First.IsCoreBroken = true;
+        site.First.KillCore();
+        script.Within(10, () => site._site.Leader is not null);
+
+        Expect(!site._commands.Call(site._site.Leader!, new FenceRequest { Node = "n1" }) && site.Places == "x@n1");
     }
 
     [Scenario(2, Hazards.Administration)]
@@ -75,7 +176,8 @@ internal sealed partial class Mistakes
         site.Apply("Node n2 = standby: true");
 
         Expect(!site.Call(new FenceRequest { Node = "n1" }) && site.IsNobodyFenced);
-        Expect(!site.WouldRefuse(new() { CheckedFence = new() { Node = "n1", Reason = "DRBD has lost it" } }));
+        Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n1", Reason = "DRBD has lost it" } }));
+        Expect(!site.WouldRefuse(new() { CheckedFence = new() { Node = "n1", Expires = true } }));
         Expect(!site.WouldRefuse(new() { CheckedFence = new() { Node = "n2" } }));
     }
 
@@ -123,6 +225,7 @@ internal sealed partial class Mistakes
         Expect(site.Call(new RestartRequest { Resources = { "db" } }) && site.Apply(OffSecond));
         Expect(site.Apply("Resource db = parameters: { id: z }") && site.Apply("Node n2 = standby: true"));
         Expect(site.Apply("Resource web = parameters: { id: y }; Order after = first: db, then: web"));
+        Expect(site.Apply("Resource web = parameters: { id: y }, targetRole: Stopped"));
         Expect(site.Apply("Resource db = parameters: { id: z }, targetRole: Stopped") && site.Places == "");
         Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n1", Force = true } }));
     }

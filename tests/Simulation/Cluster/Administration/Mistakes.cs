@@ -243,6 +243,7 @@ internal sealed partial class Mistakes
         Expect(!site.Call(new SetLeaveRequest { Node = "n2", Leave = true }));
         Expect(!site.Call(new FenceRequest { Node = "n2" }));
         Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n2" } }));
+        Expect(site.WouldRefuse(new() { CheckedFence = new() { Node = "n2", Expires = true } }));
         Expect(!site.WouldRefuse(new() { CheckedFence = new() { Node = "n2", Force = true } }));
         Expect(site.WouldRefuse(new() { CheckedRemoval = new() { Node = "n2", WithReferences = true } }));
         Expect(!site.WouldRefuse(new() { CheckedRemoval = new() { Node = "n3", WithReferences = true } }));

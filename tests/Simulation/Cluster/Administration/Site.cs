@@ -32,11 +32,14 @@ internal sealed class Site(Script script)
         core is { Raft.Status.IsQuorateLeader: true } && core.Snapshot.Leader?.Term == core.Raft.Status.Term);
 
     /// <summary>Whether the cluster knows how each host is, and no command and no agent is under way.</summary>
-    public bool IsSteady => World.NowMs - _disturbedMs >= NoticeMs && World.NowMs - World.Truth.LastOrderMs > QuietMs
+    public bool IsSteady => IsAtRest
+        && Hosts.All(host => host.HasPower == IsOnline(Leader!.Snapshot, host) && host.HasPower == Works(host));
+
+    /// <summary>Whether no command and no agent is under way.</summary>
+    public bool IsAtRest => World.NowMs - _disturbedMs >= NoticeMs && World.NowMs - World.Truth.LastOrderMs > QuietMs
         && _calls.TrueForAll(call => call.Answer.IsCompleted || !call.Core.Process.IsAlive)
         && Leader is { Snapshot.FenceRequests.IsEmpty: true } leader
-        && leader.Get<TransitionPublisher>().UnderWayKeys.All(action => action.Resource.Length == 0)
-        && Hosts.All(host => host.HasPower == IsOnline(leader.Snapshot, host) && host.HasPower == Works(host));
+        && leader.Get<TransitionPublisher>().UnderWayKeys.All(action => action.Resource.Length == 0);
 
     public static bool Works(SimulatedHost host) => host.Core is { Raft.Status.HasQuorum: true };
 

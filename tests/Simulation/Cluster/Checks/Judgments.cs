@@ -15,6 +15,7 @@ internal sealed class Judgments
     public const string FewInterruptions = "interruptions are bounded";
     public const string HoldStays = "a hold stays";
     public const string StopAnnounced = "a command stops only what it announced";
+    public const string ServiceStays = "an unforced command costs no service";
 
     /// <summary>Fewer seeds may miss a floor by chance.</summary>
     private const int SeedsMin = 50;
@@ -41,7 +42,8 @@ internal sealed class Judgments
     {
         Hazards.Administration | Hazards.Routine => [(NoHostLost, 50), (HoldStays, 10), (AdviceHelps, 5)],
         Hazards.Administration | Hazards.BrokenScripts => [(FencingGains, 1), (FewInterruptions, 9)],
-        Hazards.Administration => [(StopAnnounced, 5)],
+        Hazards.Administration | Hazards.Carelessness => [(ServiceStays, 50)],
+        Hazards.Administration => [(StopAnnounced, 5), (ServiceStays, 5)],
         _ => [],
     };
 }

@@ -75,4 +75,7 @@ internal enum Hazards
 
     /// <summary>Only with <see cref="Administration"/>: all hosts answer, and one agent keeps failing.</summary>
     BrokenScripts = 1 << 21,
+
+    /// <summary>Only with <see cref="Administration"/>: unforced commands in any order, also during restarts.</summary>
+    Carelessness = 1 << 24,
 }

@@ -56,9 +56,9 @@ internal static class ClusterEffects
             s => s.Wait(20).Places, ("~", "a@n1"),
             ("true", "nothing")) { Before = s => s.Fail(ResourceAction.Start, "a", "n1") },
         new("Cluster.shutdownLock", "Cluster cluster = shutdownLock: $; Resource a", s =>
-            s.Then("Node n1 = leave: true").Places, ("~", "a@n2"), ("true", "nothing")),
+            s.Then("Node n1 = leave: true", force: true).Places, ("~", "a@n2"), ("true", "nothing")),
         new("Cluster.shutdownLockLimit", "Cluster cluster = shutdownLock: true, shutdownLockLimit: $; Resource a",
-            s => s.Then("Node n1 = leave: true").Wait(10).Places, ("~", "nothing"), ("5s", "a@n2")),
+            s => s.Then("Node n1 = leave: true", force: true).Wait(10).Places, ("~", "nothing"), ("5s", "a@n2")),
     ];
 
     /// <summary>What the driver does with its settings is shown by the tests of the heartbeat driver.</summary>

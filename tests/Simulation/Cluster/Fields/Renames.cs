@@ -92,7 +92,8 @@ internal static class Renames
         var stage = new Stage(script).Lead("n2")
             .Then("Cluster cluster = heartbeatTimeout: 10s; Resource web = targetRole: Stopped").Mark();
         stage["n1"].Pause(3000);
-        stage.Apply("Resource web").Wait(1).Apply("Location l = resource: web, node: n3, score: INFINITY");
+        stage.Apply("Resource web").Wait(1)
+            .Apply("Location l = resource: web, node: n3, score: INFINITY", force: true);
 
         Rename(stage, "web", "site");
 

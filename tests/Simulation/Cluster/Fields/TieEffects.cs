@@ -84,10 +84,11 @@ internal static class TieEffects
     private static Effect[] Orders =>
     [
         new("Order.first", $"{Three}; Order o = first: $, then: c", s => s.Then(
-            "Resource a = targetRole: Stopped").Actions, ("a", "stop c@n3, stop a@n1"), ("b", "stop a@n1")),
+            "Resource a = targetRole: Stopped", force: true).Actions,
+            ("a", "stop c@n3, stop a@n1"), ("b", "stop a@n1")),
         new("Order.then", $"{Three}; Order o = first: a, then: $", s => s.StartedAfter("a"), ("b", "b"), ("c", "c")),
         new("Order.kind", $"{Two}; Order o = first: a, then: b, kind: $", s =>
-            $"{s.Actions}; {s.Then("Resource a = targetRole: Stopped").Places}",
+            $"{s.Actions}; {s.Then("Resource a = targetRole: Stopped", force: true).Places}",
             ("~", "start a@n1, start b@n2; nothing"), ("Mandatory", "start a@n1, start b@n2; nothing"),
             ("Optional", "start a@n1, start b@n2; b@n2"),
             ("Serialize", "start a@n1, start b@n2; b@n2")),
@@ -126,7 +127,8 @@ internal static class TieEffects
         new(
             "Order.sets.requireAll",
             $"{Three}; Order o = sets: [{{ resources: [a, b], sequential: false, requireAll: $ }}, {{ resources: [c] }}]",
-            s => s.Then("Resource a = targetRole: Stopped").Places, ("~", "b@n2"), ("false", "b@n2 c@n3")),
+            s => s.Then("Resource a = targetRole: Stopped", force: true).Places,
+            ("~", "b@n2"), ("false", "b@n2 c@n3")),
         new(
             "Order.sets.action",
             $"{Roles}; Order o = symmetrical: false, sets: [{{ resources: [a], action: $ }}, {{ resources: [b] }}]",

@@ -197,7 +197,7 @@ internal static class Actions
     private static SimulatedHost BeginStart(Script script, AgentMood mood)
     {
         Begin(script);
-        script.Change(Kind.Resource, "database", found => found.Resource.TargetRole = TargetRole.Stopped);
+        script.Change(Kind.Resource, "database", found => found.Resource.TargetRole = TargetRole.Stopped, force: true);
         script.Wait(5);
         Everywhere(script, ResourceAction.Start, mood, "database");
         script.Change(Kind.Resource, "database", found => found.Resource.TargetRole = TargetRole.Started);

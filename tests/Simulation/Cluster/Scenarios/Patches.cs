@@ -138,7 +138,7 @@ internal static class Patches
         var site = new JobSite(script);
         var host = script.PlaceOf("disk");
         script.World.Moods.Set(host, "disk", ResourceAction.Stop, AgentMood.Long);
-        script.Change(host, Kind.Resource, "disk", disk => disk.Resource.TargetRole = TargetRole.Stopped);
+        script.Change(Kind.Resource, "disk", disk => disk.Resource.TargetRole = TargetRole.Stopped, force: true);
         script.Wait(1);
 
         site.Start(Patch("upgrade", host.Name));

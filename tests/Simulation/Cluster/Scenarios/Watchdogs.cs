@@ -144,7 +144,7 @@ internal static class Watchdogs
     {
         var host = InMaintenance(script);
 
-        script.Ask(script.Leader, core => core.Operations.Fence(new() { Node = host.Name }, Call));
+        script.Ask(script.Leader, core => core.Operations.Fence(new() { Node = host.Name, Force = true }, Call));
 
         Expect(host.Boots == 2);
     }

@@ -38,7 +38,8 @@ internal sealed record ResourceSwitch(
     public static ResourceSwitch Disable { get; } = new(
         "disable", "Stop a resource or group, and keep it stopped until it is enabled.", "disabled",
         [
-            ("mkctl disable web", "Stops web and the resources that depend on it."),
+            ("mkctl disable web", "Stops web, unless something that runs depends on it."),
+            ("mkctl disable web --force", "Also stops the resources that depend on it."),
             ("mkctl disable web --dry-run", "Shows what else would stop or move."),
         ],
         changed =>

@@ -58,6 +58,7 @@ internal sealed class PostgresDeleteCommand : ClusterCommand
         return ExitCodes.Ok;
     }
 
+    /// <summary>Forced, because it demotes the gateway too. Nothing outside the database refers to these.</summary>
     private static async Task DisableAsync(CommandSession session, List<string> names, CancellationToken cancellation)
     {
         var (goal, undo) = (Goal.Of(ResourceTarget.Stopped, names), $"mkctl enable {string.Join(' ', names)}");
@@ -69,10 +70,10 @@ internal sealed class PostgresDeleteCommand : ClusterCommand
             {
                 var resources = await DeclaredObjects.ResourcesAsync(session, names, cancellation);
                 resources.ToList().ForEach(ResourceSwitch.Disable.Set);
-                await tracker.CheckAsync(new GetPlanRequest { Objects = { resources } }, cancellation);
+                await tracker.CheckAsync(new GetPlanRequest { Objects = { resources }, Force = true }, cancellation);
                 return resources;
             },
-            cancellation);
+            cancellation, force: true);
         await tracker.FinishAsync(answer.Revision, cancellation);
     }
 

@@ -38,7 +38,8 @@ internal sealed class PostgresResetCommand : ClusterCommand
         if (status.Resources.Any(one => one.Name == $"{name}-patroni" && one.Instances.Count > 0))
         {
             throw new CommandFailure(
-                ExitCodes.Refused, $"{name} is running.", $"Stop it first: mkctl disable {name}-patroni --wait");
+                ExitCodes.Refused, $"{name} is running.",
+                $"Stop it first: mkctl disable {name}-patroni --force --wait");
         }
 
         var node = gateway.Nodes.FirstOrDefault()
