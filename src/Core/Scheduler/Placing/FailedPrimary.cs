@@ -16,8 +16,12 @@ internal static class FailedPrimary
     private const int Elected = Scores.Infinity - 1;
 
     /// <summary>Returns whether the copy on a node is the last choice.</summary>
+    /// <remarks>
+    /// That begins with the plan after its demotion. PAF repairs a crashed primary, so that it can be demoted at all,
+    /// only if the notification before the demotion lists it as to be promoted.
+    /// </remarks>
     public static bool IsOn(ClusterState state, Instance instance, int node, int reportedScore) =>
-        reportedScore < Elected && !instance.SteadyPromoted.Has(node)
+        reportedScore < Elected && !instance.Promoted.Has(node)
         && instance.Declared.TopLevel.Members.Select(member => state.TiedTo(instance, member)[0])
             .Any(member => member.RecordedOn.Has(node) && member.On(node).YieldsRole);
 }
