@@ -31,8 +31,12 @@ internal sealed class FenceDeviceClient(
         {
             field = value;
             _refused.Clear();
+            CorrectedAt = time.Uptime();
         }
     } = new Dictionary<string, Object>();
+
+    /// <summary>The uptime at which <see cref="Corrections"/> last changed.</summary>
+    public TimeSpan CorrectedAt { get; private set; } = TimeSpan.MinValue;
 
     /// <summary>Whether an answer to OFF is proof that the node is off.</summary>
     public static bool IsProof(ClusterSnapshot snapshot, FencingStep step, FenceResponse answer) =>

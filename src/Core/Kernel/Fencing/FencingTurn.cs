@@ -79,7 +79,9 @@ internal sealed class FencingTurn(
             return answer;
         }
 
-        var reach = _askedAt - since > FenceRace.LongestAnswer(snapshot, level) ? DeviceReach.Regained
+        // A device that answers as soon as its password is corrected was not out of reach.
+        var unanswered = _askedAt - Waits.Longest(since, power.CorrectedAt);
+        var reach = unanswered > FenceRace.LongestAnswer(snapshot, level) ? DeviceReach.Regained
             : wasSeenOn ? DeviceReach.Steady
             : DeviceReach.Unclear;
         if (isFirst || reach == DeviceReach.Regained)

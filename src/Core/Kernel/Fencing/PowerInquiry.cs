@@ -18,6 +18,9 @@ internal sealed class PowerInquiry(FenceDeviceClient devices, DeviceCredibility 
 
     private readonly Dictionary<string, Answers> _answers = [];
 
+    /// <inheritdoc cref="FenceDeviceClient.CorrectedAt"/>
+    public TimeSpan CorrectedAt => devices.CorrectedAt;
+
     /// <summary>Whether a device has said "on" during a node's silence.</summary>
     public bool SawOn(string node) => _answers.GetValueOrDefault(node) is { HasOn: true };
 

@@ -108,6 +108,20 @@ internal sealed partial class FirstDay
         script.Throughout(90, () => pair._serving.HasPower);
     }
 
+    [Scenario(2, Hazards.Administration)]
+    public static void Password_IsCorrectedAfterAPanic_TheSurvivorFencesInItsNextTurn(Script script)
+    {
+        var pair = new FirstDay(script);
+        pair._boards.Password = "new";
+        pair._serving.Pause(ForGoodMs);
+        pair.Unplug(pair._serving);
+        script.Wait(pair.Random.Next(20, 60));
+
+        Expect(pair.Apply(pair._idle, "Secret bmc = values: { password: new }"));
+
+        pair.ExpectFencingWithin(50);
+    }
+
     private void DrawEvidence()
     {
         _boards.GetArpReplies.UnionWith(_site.Hosts.Where(_ => Random.OneIn(2)));
