@@ -43,7 +43,7 @@ internal sealed class Prospects(Plan? plan, ILookup<string, Interruption> copies
     /// A primary that restarts in place, or a new clone, reports its score once it has started. Its promotion is in
     /// the next plan, on a node where the role lacks only that score.
     /// </summary>
-    private IEnumerable<string> NextPrimaries(Shortfall shortfall)
+    private List<string> NextPrimaries(Shortfall shortfall)
     {
         var clone = shortfall.Resource;
         var starting = Actions[clone].Where(action => action.Kind is ActionKind.Start or ActionKind.Stop)
