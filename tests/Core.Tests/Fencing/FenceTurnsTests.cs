@@ -4,7 +4,8 @@ namespace Microkernel.Core.Tests.Fencing;
 
 public sealed class FenceTurnsTests
 {
-    private static readonly FenceTurns Second = new(Seconds(23), Seconds(46), IsIdle: false, OthersEnd: Seconds(46));
+    private static readonly FenceTurns Second =
+        new(Seconds(23), Seconds(46), Slack: Seconds(2), IsIdle: false, OthersEnd: Seconds(46));
 
     [Theory]
     [InlineData(0, 23)]

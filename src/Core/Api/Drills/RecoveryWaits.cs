@@ -18,6 +18,12 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
 {
     private bool HasArbiter => survivor is not null && snapshot.Arbiter.Use == ArbiterUse.InUse;
 
+    private bool TakesTurns => survivor is not null && !HasArbiter;
+
+    private DeviceReach Reach => FenceRace.TimeToAnswer(snapshot, lost) < snapshot.Cluster.GracePeriod
+        ? DeviceReach.Steady
+        : DeviceReach.Unclear;
+
     private IEnumerable<FencingLevelSpec> Levels => FencingLevels.Of(snapshot, lost).Select(one => one.FencingLevel);
 
     public static IEnumerable<DrillWait> Of(ClusterSnapshot snapshot, DrillLoss loss, IQuorum quorum)
@@ -60,17 +66,19 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
             return fault == DrillFault.PowerCut ? snapshot.Cluster.HeartbeatTimeout : snapshot.Cluster.Tolerance;
         }
 
-        return level.Devices.Select(step => FencingTimeouts.Of(snapshot, step)).Aggregate(
-            snapshot.Cluster.Tolerance + ForRival(fault), (sum, device) => sum + device.Delay + device.RandomDelay);
+        var devices = level.Devices.Select(step => FencingTimeouts.Of(snapshot, step)).ToList();
+        var untilFirst = ForRival(fault) - (TakesTurns ? devices[0].Delay : TimeSpan.Zero);
+        return devices.Aggregate(
+            snapshot.Cluster.Tolerance + untilFirst, (sum, device) => sum + device.Delay + device.RandomDelay);
     }
 
     private TimeSpan ForRival(DrillFault fault) =>
         ForTurn(fault == DrillFault.Freeze ? RivalSign.Frozen : RivalSign.Gone, TimeSpan.Zero);
 
-    private TimeSpan ForTurn(RivalSign sign, TimeSpan elapsed) => survivor is null || HasArbiter
+    private TimeSpan ForTurn(RivalSign sign, TimeSpan elapsed) => !TakesTurns
         ? TimeSpan.Zero
         : FenceRace.LastLook(snapshot) + TakeoverPolicy.Wait(
-            new(new(), survivor, new(snapshot, lost), Apart: TimeSpan.Zero), sign, DeviceReach.Steady, elapsed);
+            new(new(), survivor!, new(snapshot, lost), Apart: TimeSpan.Zero), sign, Reach, elapsed);
 
     private TimeSpan? ForWatchdog()
     {

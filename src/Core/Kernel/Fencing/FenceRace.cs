@@ -1,7 +1,6 @@
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
-using Microkernel.Model;
 
 namespace Microkernel.Kernel.Fencing;
 
@@ -17,8 +16,8 @@ internal static class FenceRace
     /// <summary>How long any device may take to act. One that was quick in a test can be slow in a fault.</summary>
     private static readonly TimeSpan SlowDevice = TimeSpan.FromSeconds(20);
 
-    /// <summary>How much later than the loser the winner may get its device's answer.</summary>
-    private static readonly TimeSpan Skew = AskInterval + TimeSpan.FromSeconds(1);
+    /// <summary>How much later than the other a node may begin to count.</summary>
+    private static readonly TimeSpan Skew = TimeSpan.FromSeconds(1);
 
     /// <summary>How far apart the ports of a switch may return, with link negotiation and a spanning tree.</summary>
     private static readonly TimeSpan PortSpread = TimeSpan.FromMinutes(1);
@@ -29,10 +28,7 @@ internal static class FenceRace
 
     /// <summary>A level that answers within this time was in reach when it was asked.</summary>
     public static TimeSpan PromptAnswer(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
-        TimeSpan.FromSeconds(3) + (3 * level.Devices.Max(step =>
-            snapshot.DeviceChecks.GetValueOrDefault(step.Device) is { Reason: "", Took: { } took }
-                ? took.ToTimeSpan()
-                : TimeSpan.Zero));
+        TimeSpan.FromSeconds(3) + (3 * level.Devices.Max(step => LastAnswer(snapshot, step)));
 
     /// <summary>What a node adds after that. It covers a whole round of one that has reached its device.</summary>
     public static TimeSpan OutageWait(FenceTurns turns) => Waits.Longest(PortSpread, turns.Round);
@@ -51,8 +47,15 @@ internal static class FenceRace
         return handicap == TimeSpan.Zero ? PriorityFencing.Yields(snapshot, self, other) : handicap > TimeSpan.Zero;
     }
 
-    public static bool HasDelay(ClusterSnapshot snapshot, string node) =>
-        DelayOf(snapshot, node, device => device.Delay) > TimeSpan.Zero;
+    public static bool HasDelay(ClusterSnapshot snapshot, string node) => FirstDelay(snapshot, node) > TimeSpan.Zero;
+
+    /// <summary>How long a node's slowest device has lately taken to answer, in whole seconds.</summary>
+    public static TimeSpan TimeToAnswer(ClusterSnapshot snapshot, string node) => TimeSpan.FromSeconds(
+        FencingLevels.StepsOf(snapshot, node).Max(step => (int?)LastAnswer(snapshot, step).TotalSeconds) ?? 0);
+
+    /// <summary>For how long after its beginning a turn against a node may still be used.</summary>
+    public static TimeSpan Slack(ClusterSnapshot snapshot, string node) =>
+        AskInterval + (2 * TimeToAnswer(snapshot, node));
 
     /// <summary>
     /// How long after accepting a request a node's devices must have switched it off. One that has never been measured
@@ -71,17 +74,29 @@ internal static class FenceRace
 
     /// <summary>How long after the beginning of the other's turn its request must have switched a node off.</summary>
     public static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node) =>
-        Skew + TimeToAct(snapshot, node) + DelayOf(snapshot, node, device => device.RandomDelay);
+        Skew + Slack(snapshot, node) + TimeToAct(snapshot, node) + DelaysWithinTurn(snapshot, node);
 
     /// <summary>How much later than the other a node fences by the declared delays.</summary>
     public static TimeSpan Handicap(ClusterSnapshot snapshot, string self, string other) =>
         Declared(snapshot, self, other) - Declared(snapshot, other, self);
 
-    private static TimeSpan Declared(ClusterSnapshot snapshot, string by, string target) =>
-        PriorityFencing.Of(snapshot, by, target) + DelayOf(snapshot, target, device => device.Delay);
+    /// <summary>How long a node is told to wait before it fences the other. Its turns include that.</summary>
+    public static TimeSpan Declared(ClusterSnapshot snapshot, string by, string target) =>
+        PriorityFencing.Of(snapshot, by, target) + FirstDelay(snapshot, target);
 
-    private static TimeSpan DelayOf(ClusterSnapshot snapshot, string node, Func<EffectiveFenceDevice, TimeSpan> of) =>
+    private static TimeSpan FirstDelay(ClusterSnapshot snapshot, string node) =>
+        FencingLevels.StepsOf(snapshot, node).FirstOrDefault() is { } step
+            ? FencingTimeouts.Of(snapshot, step).Delay
+            : TimeSpan.Zero;
+
+    private static TimeSpan DelaysWithinTurn(ClusterSnapshot snapshot, string node) =>
         TimeSpan.FromTicks(snapshot.FencingLevelsOf(node)
-            .Select(level => level.FencingLevel.Devices.Sum(step => of(FencingTimeouts.Of(snapshot, step)).Ticks))
+            .Select(level => level.FencingLevel.Devices.Select(step => FencingTimeouts.Of(snapshot, step))
+                .Select((device, index) => device.RandomDelay.Ticks + (index == 0 ? 0 : device.Delay.Ticks)).Sum())
             .DefaultIfEmpty().Max());
+
+    private static TimeSpan LastAnswer(ClusterSnapshot snapshot, V1.FencingStep step) =>
+        snapshot.DeviceChecks.GetValueOrDefault(step.Device) is { Reason: "", Took: { } took }
+            ? took.ToTimeSpan()
+            : TimeSpan.Zero;
 }

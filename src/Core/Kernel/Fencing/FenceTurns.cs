@@ -1,4 +1,3 @@
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Model.Agents;
@@ -6,19 +5,17 @@ using Microkernel.Model.Agents;
 namespace Microkernel.Kernel.Fencing;
 
 /// <summary>
-/// The moments at which one of two nodes may ask for the other to be switched off, counted from its device's answer.
+/// The moments at which one of two nodes may ask for the other to be switched off, counted from the loss.
 /// They follow from the store alone, and each lasts until its request must have taken effect, so the turns of the two
 /// never overlap (ADR 0011). Pure.
 /// </summary>
 /// <param name="First">Its first turn.</param>
 /// <param name="Round">The time from one of its turns to the next.</param>
+/// <param name="Slack">For how long after its beginning a turn may still be used.</param>
 /// <param name="IsIdle">Whether it has the first turn only because it is idle, and needs a reason to use it.</param>
-/// <param name="OthersEnd">When the other has had a turn that it would use, whichever order that node has stored.</param>
-internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, bool IsIdle, TimeSpan OthersEnd)
+/// <param name="OthersEnd">When the other has had a turn that it would use, whatever it counts from.</param>
+internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, TimeSpan Slack, bool IsIdle, TimeSpan OthersEnd)
 {
-    /// <summary>For how long after its beginning a turn may still be used.</summary>
-    private static readonly TimeSpan Slack = FenceRace.AskInterval;
-
     /// <summary>The turn of a node that has found nothing out about the other.</summary>
     public TimeSpan Usual => IsIdle ? First + Round : First;
 
@@ -28,10 +25,11 @@ internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, bool IsIdle, T
         var handicap = FenceRace.Handicap(snapshot, self, other);
         var turn = Waits.Longest(exposure, FenceRace.TimeToLand(snapshot, other));
         var round = turn + Waits.Longest(turn, handicap.Duration());
-        var declared = PriorityFencing.Of(snapshot, self, other);
+        var declared = FenceRace.Declared(snapshot, self, other);
+        var slack = FenceRace.Slack(snapshot, other);
         if (!snapshot.FencingLevelsOf(self).Any())
         {
-            return new(declared, round, IsIdle: false, OthersEnd: TimeSpan.Zero);
+            return new(declared, round, slack, IsIdle: false, OthersEnd: TimeSpan.Zero);
         }
 
         var isIdle = GoesAheadAsIdle(snapshot, self, other);
@@ -39,7 +37,8 @@ internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, bool IsIdle, T
             : GoesAheadAsIdle(snapshot, other, self) ? exposure
             : FenceRace.Yields(snapshot, self, other) ? declared + Waits.Longest(exposure - handicap, TimeSpan.Zero)
             : declared;
-        return new(first, round, isIdle, RivalProbe.UsesArp(snapshot) ? round + exposure : round);
+        var start = declared - Waits.Longest(handicap, TimeSpan.Zero);
+        return new(first, round, slack, isIdle, OthersEnd: start + round + exposure);
     }
 
     /// <summary>How long the node still waits for the first of its turns that begins no earlier than a time.</summary>

@@ -163,7 +163,8 @@ internal sealed class FencingLevels(
     {
         var step = level.FencingLevel.Devices[index];
         var declared = FencingTimeouts.Of(snapshot, step);
-        var delay = declared.Delay + declared.RandomDelay * random.NextDouble();
+        var hasWaitedForTurn = index == 0 && request.Decision is FencingTurn;
+        var delay = (hasWaitedForTurn ? TimeSpan.Zero : declared.Delay) + declared.RandomDelay * random.NextDouble();
         if (delay > TimeSpan.Zero && seen != Power.Off)
         {
             await (request.Decision?.DelayAsync(delay, ct) ?? Task.Delay(delay, time, ct));

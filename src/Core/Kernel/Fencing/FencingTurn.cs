@@ -19,20 +19,19 @@ internal enum DeviceReach
 }
 
 /// <summary>
-/// One attempt of one of two nodes that have no arbiter. Its wait begins when a level's devices have answered, and it
-/// expires as soon as the other node is no longer lost (ADR 0011).
+/// One attempt of one of two nodes that have no arbiter. It lets a request go only in this node's turn, and only to
+/// devices that have just answered. It expires as soon as the other node is no longer lost (ADR 0011).
 /// </summary>
-/// <param name="wait">How long the other may fence first, by what this turn finds and the time that has passed.</param>
+/// <param name="wait">How long it is until this node's turn, by what it finds and the time that has passed.</param>
 /// <param name="isWanted">Whether the other is still lost.</param>
+/// <param name="origin">The uptime from which both nodes count their turns.</param>
 /// <param name="earlier">The attempt that has failed before this one in the same loss, if any.</param>
 internal sealed class FencingTurn(
-    Func<RivalSign, DeviceReach, TimeSpan, TimeSpan> wait, Func<bool> isWanted, FencingTurn? earlier,
-    PowerInquiry power, RivalProbe rival, EventRecorder events, TimeProvider time) : FencingDecision(isWanted, time)
+    Func<RivalSign, DeviceReach, TimeSpan, TimeSpan> wait, Func<bool> isWanted, Func<TimeSpan?> origin,
+    FencingTurn? earlier, PowerInquiry power, RivalProbe rival, EventRecorder events, TimeProvider time)
+    : FencingDecision(isWanted, time)
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
-
-    /// <summary>A timer may fire this much too early.</summary>
-    private static readonly TimeSpan Precision = TimeSpan.FromMilliseconds(50);
 
     /// <summary>By level: when the first of the questions was asked that have had no answer.</summary>
     private readonly Dictionary<FencingLevelSpec, TimeSpan> _askingSince = earlier?._askingSince ?? [];
@@ -40,8 +39,8 @@ internal sealed class FencingTurn(
     private TimeSpan _waitsUntil;
     private TimeSpan _askedAt;
 
-    /// <summary>From when both nodes count their turns: the first question, or the end of an outage.</summary>
-    private (TimeSpan At, bool FollowsOutage)? _origin = earlier is { HasExpired: false } ? earlier._origin : null;
+    /// <summary>When the devices returned from an outage. Both nodes then count from there.</summary>
+    private TimeSpan? _regainedAt = earlier is { HasExpired: false } ? earlier._regainedAt : null;
 
     public TimeSpan WaitLeft => _waitsUntil - Time.Uptime();
 
@@ -63,40 +62,42 @@ internal sealed class FencingTurn(
         ClusterSnapshot snapshot, FencingLevelSpec level, bool wasSeenOn, CancellationToken ct)
     {
         // The questions of the grace period have then gone unanswered too.
-        _askingSince.TryAdd(level, Time.Uptime() - (wasSeenOn ? TimeSpan.Zero : Defaults.GracePeriod));
-        var isFirst = _origin is null;
-        _origin ??= (Time.Uptime(), false);
-        var answer = await AskAsync(snapshot, level, ct);
-        if (answer.Power == Power.Unknown)
+        var began = Time.Uptime();
+        _askingSince.TryAdd(level, began - (wasSeenOn ? TimeSpan.Zero : Defaults.GracePeriod));
+        while (true)
         {
-            _unanswered.Add(level);
-            return answer;
-        }
+            var lookBegan = Time.Uptime();
+            var (answer, sign, reach) = await LookAsync(snapshot, level, wasSeenOn, ct);
+            if (answer.Power is Power.Unknown or Power.Off || HasExpired)
+            {
+                _waitsUntil = TimeSpan.Zero;
+                return answer;
+            }
 
-        _askingSince.Remove(level, out var since);
-        if (answer.Power == Power.Off)
-        {
-            return answer;
-        }
+            var now = Time.Uptime();
+            var start = (_regainedAt ?? origin() ?? began) + FenceRace.LastLook(snapshot);
+            var length = wait(sign, reach, now - start);
+            Announce(level.Node, length);
+            var lookTime = TimeSpan.FromTicks(
+                Math.Min((now - lookBegan).Ticks, FenceRace.LongestAnswer(snapshot, level).Ticks));
+            if (length <= lookTime + WatchInterval)
+            {
+                await DelayAsync(length, ct);
+                (Waited, _waitsUntil) = (Waited + length, TimeSpan.Zero);
+                return answer;
+            }
 
-        // A device that answers as soon as its password is corrected was not out of reach.
-        var unanswered = _askedAt - Waits.Longest(since, power.CorrectedAt);
-        var reach = unanswered > FenceRace.LongestAnswer(snapshot, level) ? DeviceReach.Regained
-            : wasSeenOn ? DeviceReach.Steady
-            : DeviceReach.Unclear;
-        if (isFirst || reach == DeviceReach.Regained)
-        {
-            _origin = (_askedAt, reach == DeviceReach.Regained);
+            var nextLook = _waitsUntil - lookTime;
+            var isOff = answer.Power == Power.On && await GoesOffAsync(snapshot, level, nextLook, ct);
+            await DelayAsync(isOff ? TimeSpan.Zero : Waits.Longest(nextLook - Time.Uptime(), TimeSpan.Zero), ct);
+            Waited += Time.Uptime() - now;
+            wasSeenOn = !_askingSince.ContainsKey(level);
+            if (isOff || HasExpired)
+            {
+                _waitsUntil = TimeSpan.Zero;
+                return isOff ? answer with { Power = Power.Off } : answer;
+            }
         }
-
-        reach = _origin.Value.FollowsOutage ? DeviceReach.Regained : reach;
-        var listens = answer.Power == Power.On || RivalProbe.UsesArp(snapshot);
-        var sign = listens ? await ListenAsync(snapshot, level.Node, ct) : RivalSign.None;
-        FollowsOutage = reach == DeviceReach.Regained && sign != RivalSign.Frozen;
-        var start = _origin.Value.At + (listens ? FenceRace.LastLook(snapshot) : TimeSpan.Zero);
-        var isOff = await WaitForTurnAsync(
-            snapshot, level, () => wait(sign, reach, Time.Uptime() - start), watches: answer.Power == Power.On, ct);
-        return isOff ? answer with { Power = Power.Off } : answer;
     }
 
     /// <summary>Whether a level that did not answer does so now. Both nodes must then begin again at once.</summary>
@@ -113,25 +114,50 @@ internal sealed class FencingTurn(
         return false;
     }
 
-    /// <summary>A node that oversleeps its turn waits for the next. True if the other goes off meanwhile.</summary>
-    private async Task<bool> WaitForTurnAsync(
-        ClusterSnapshot snapshot, FencingLevelSpec level, Func<TimeSpan> timeLeft, bool watches, CancellationToken ct)
+    /// <summary>Asks the devices and listens for the other node; afterwards, if a network may have returned.</summary>
+    private async Task<((Power Power, string Device, string Reason), RivalSign, DeviceReach)> LookAsync(
+        ClusterSnapshot snapshot, FencingLevelSpec level, bool wasSeenOn, CancellationToken ct)
     {
-        var isOff = false;
-        while (!isOff && !HasExpired && timeLeft() is var length && length > Precision)
+        _askingSince.TryAdd(level, Time.Uptime());
+        var began = Time.Uptime();
+        var listening = wasSeenOn ? ListenAsync(snapshot, level.Node, ct) : null;
+        var answer = await AskAsync(snapshot, level, ct);
+        if (answer.Power == Power.Unknown)
         {
-            events.Record(MembershipEvents.FencingDelayed(level.Node, length, FollowsOutage));
-            var began = Time.Uptime();
-            _waitsUntil = began + length;
-            isOff = watches && await GoesOffAsync(snapshot, level, _waitsUntil, ct);
-            await DelayAsync(isOff ? TimeSpan.Zero : Waits.Longest(WaitLeft, TimeSpan.Zero), ct);
-            _waitsUntil = TimeSpan.Zero;
-            Waited += Time.Uptime() - began;
-            // A question that hangs may be why the turn was missed.
-            watches = false;
+            _unanswered.Add(level);
+            return (answer, RivalSign.None, DeviceReach.Unclear);
         }
 
-        return isOff;
+        _askingSince.Remove(level, out var since);
+        if (answer.Power == Power.Off)
+        {
+            return (answer, RivalSign.None, DeviceReach.Unclear);
+        }
+
+        // A device that answers as soon as its password is corrected was not out of reach.
+        if (_askedAt - Waits.Longest(since, power.CorrectedAt) > FenceRace.LongestAnswer(snapshot, level))
+        {
+            _regainedAt = _askedAt;
+        }
+
+        var wasPrompt = _askedAt - began <= FenceRace.PromptAnswer(snapshot, level);
+        var sign = await (wasPrompt && listening is not null ? listening : ListenAsync(snapshot, level.Node, ct));
+        var reach = _regainedAt is not null ? DeviceReach.Regained
+            : wasSeenOn ? DeviceReach.Steady
+            : DeviceReach.Unclear;
+        FollowsOutage = reach == DeviceReach.Regained && sign != RivalSign.Frozen;
+        return (answer, sign, reach);
+    }
+
+    private void Announce(string node, TimeSpan length)
+    {
+        var until = Time.Uptime() + length;
+        if (length > WatchInterval && until - _waitsUntil > WatchInterval)
+        {
+            events.Record(MembershipEvents.FencingDelayed(node, length, FollowsOutage));
+        }
+
+        _waitsUntil = until;
     }
 
     private async Task<RivalSign> ListenAsync(ClusterSnapshot snapshot, string node, CancellationToken ct)
@@ -157,6 +183,7 @@ internal sealed class FencingTurn(
             var (state, _, _) = await UntilExpiredAsync(end => power.AskAsync(snapshot, level, end, limit), ct);
             if (state != Power.On)
             {
+                _askingSince[level] = began;
                 return state == Power.Off;
             }
 

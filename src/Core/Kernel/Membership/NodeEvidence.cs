@@ -103,7 +103,7 @@ internal sealed record NodeEvidence(ClusterSnapshot Snapshot, string Node)
     };
 
     /// <summary>A driver that has just begun to listen has heard nobody yet.</summary>
-    private bool IsMissedOnTheRings => Listening is not null && (IsHeard
+    public bool IsMissedOnTheRings => Listening is not null && (IsHeard
         ? Peer!.Deaf
         : Peer?.State is PeerState.Silent or PeerState.Left || Listening >= 2 * Snapshot.Cluster.HeartbeatTimeout);
 

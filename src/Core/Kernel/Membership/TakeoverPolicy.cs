@@ -2,7 +2,6 @@ using Microkernel.Consensus;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Fencing;
-using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
@@ -26,8 +25,8 @@ internal sealed record TakeoverInput(RaftStatus Status, string Self, NodeEvidenc
     /// <summary>Earlier states of the store, at one of which the other may still be.</summary>
     public IReadOnlyList<ClusterSnapshot> UnsharedChanges { get; init; } = [];
 
-    /// <summary>Whether this core has lately been frozen for long enough that the other may have fenced it.</summary>
-    public bool HasStoodStill { get; init; }
+    /// <summary>Whether it was lately frozen or apart for long enough that the other may have fenced it.</summary>
+    public bool MayBeHit { get; init; }
 
     /// <summary>Whether it was leaving, and an operator has asked it to stay since the quorum was lost.</summary>
     public bool HasWithdrawnLeave { get; init; }
@@ -105,6 +104,7 @@ internal static class TakeoverPolicy
             : !input.Status.MayTakeOver && input.Snapshot.Cluster.WaitForAll
                 ? "after a start it waits for all nodes (waitForAll)"
             : input.Standing == TwoNodeState.NeedsLease ? LeaseRefusal(input) ?? "it asks the arbiter for its lease"
+            : CouldStartNothing(input) ? "it is in maintenance itself"
             : null);
 
     /// <summary>Says what an operator has done so that no node continues alone by itself; null where nothing.</summary>
@@ -113,10 +113,12 @@ internal static class TakeoverPolicy
             : FencingHold.HoldsFencing(input.Snapshot, input.Other) ? "maintenance holds the fencing back"
             : null;
 
-    /// <summary>Whether the other is silent in its maintenance, and this node could continue if it is off.</summary>
+    /// <summary>Whether the other is silent during a maintenance, and this node could continue if it is off.</summary>
     public static bool MayAcceptOff(TakeoverInput input) =>
         input is { Standing: TwoNodeState.Unarbitrated, Status.HasQuorum: false, Evidence.IsHeard: false }
-        && FencingHold.DelaysOthers(input.Snapshot, input.Other) && Obstacle(input) is null && Loss(input) is not null;
+        && (FencingHold.DelaysOthers(input.Snapshot, input.Other)
+            || (CouldStartNothing(input) && Restraint(input) is null))
+        && Obstacle(input) is null && Loss(input) is not null;
 
     /// <summary>Says why the other is lost; null while it is not.</summary>
     public static string? Loss(TakeoverInput input)
@@ -138,18 +140,19 @@ internal static class TakeoverPolicy
     }
 
     /// <summary>
-    /// How long this node still waits for its turn, apart from the delays of its devices. What it finds only chooses
-    /// among its own turns, unless that shows that the other cannot act.
+    /// How long this node still waits for its turn. What it finds only chooses among its own turns, unless that shows
+    /// that the other cannot act.
     /// </summary>
     public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach, TimeSpan elapsed)
     {
         var (snapshot, self, other) = (input.Snapshot, input.Self, input.Other);
         if (!MayFenceBack(input))
         {
-            return Waits.Longest(PriorityFencing.Of(snapshot, self, other) - elapsed, TimeSpan.Zero);
+            var waited = Waits.Longest(elapsed, TimeSpan.Zero);
+            return Waits.Longest(FenceRace.Declared(snapshot, self, other) - waited, TimeSpan.Zero);
         }
 
-        var mayBeHit = input.HasStoodStill || IsAimedAt(snapshot, self);
+        var mayBeHit = input.MayBeHit || IsAimedAt(snapshot, self);
         var evidence = input.Evidence.IsHeard || mayBeHit ? RivalSign.None : sign;
         if (evidence == RivalSign.Frozen)
         {
@@ -165,9 +168,9 @@ internal static class TakeoverPolicy
         return turns.WaitFor(earliest, elapsed - outage);
     }
 
-    /// <summary>Whether a node without a quorum is ready to begin its turns at the same moment as the other.</summary>
-    public static bool KeepsTime(TakeoverInput input) =>
-        input.Evidence.Listening is not null && (Objection(input) is null || Restraint(input) is not null);
+    /// <summary>The other does not fence a node in maintenance, which would thus win every cut.</summary>
+    private static bool CouldStartNothing(TakeoverInput input) =>
+        input.Standing == TwoNodeState.Unarbitrated && input.Snapshot.HasOwnMaintenance(input.Self);
 
     private static bool IsAimedAt(ClusterSnapshot snapshot, string node) => snapshot.FenceRequests.ContainsKey(node)
         || snapshot.InFlightFencings.ContainsKey(node)

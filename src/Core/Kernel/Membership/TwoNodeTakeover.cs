@@ -34,9 +34,9 @@ internal sealed partial class TwoNodeTakeover(
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
     private readonly TimeApart _apart = new(time, IdleInterval);
+    private readonly TurnClock _clock = new(time);
     private FencingTurn? _lastTurn;
     private bool _wasReady;
-    private bool _hasKeptTime;
     private TimeSpan _nextQuestionAt;
     private TimeSpan? _dueAt;
     private TimeSpan _mayBeHitUntil;
@@ -300,7 +300,7 @@ internal sealed partial class TwoNodeTakeover(
         bool IsWanted() => isWanted() && (!needsLease || lease.HeldFor is not null);
         _lastTurn = needsLease ? null : new FencingTurn(
             (sign, reach, elapsed) => TakeoverPolicy.Wait(input, sign, reach, elapsed), isWanted,
-            _lastTurn, power, rival, events, time);
+            () => _clock.Origin, _lastTurn, power, rival, events, time);
         async Task VerifiedAsync(string device)
         {
             if (needsLease)
@@ -357,7 +357,13 @@ internal sealed partial class TwoNodeTakeover(
     {
         var known = Observe();
         _apart.Update(raft.Status, known?.Evidence);
-        _hasKeptTime = raft.Status.HasQuorum || (_hasKeptTime && known is not null && TakeoverPolicy.KeepsTime(known));
+        if (_clock.HasBegun && known is { Status.HasQuorum: true })
+        {
+            // The other may have used a turn.
+            _mayBeHitUntil = time.Uptime() + FenceRace.TimeToAct(known.Snapshot, self.Node);
+        }
+
+        _clock.Update(raft.Status, known?.Evidence, mayBeHit: time.Uptime() < _mayBeHitUntil);
         if (Observe() is not { } input || TakeoverPolicy.Loss(input) is not { } reason
             || TakeoverPolicy.Objection(input) is not null)
         {
@@ -379,9 +385,9 @@ internal sealed partial class TwoNodeTakeover(
 
         return new TakeoverInput(status, self.Node, observer.Of(tracker.Current, other), _apart.Elapsed)
         {
-            BeginsLate = !_hasKeptTime,
+            BeginsLate = _clock.IsUnsure,
             UnsharedChanges = unshared.Before,
-            HasStoodStill = time.Uptime() < _mayBeHitUntil,
+            MayBeHit = time.Uptime() < _mayBeHitUntil,
             HasWithdrawnLeave = leave.Leaves == false && GracefulLeave.IsWantedOf(tracker.Current, self.Node),
             Standing = lease.Standing,
             LeaseRefusal = lease.Refusal,

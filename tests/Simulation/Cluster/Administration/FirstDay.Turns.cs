@@ -130,7 +130,7 @@ internal sealed partial class FirstDay
 
     private void ExpectOneFencing()
     {
-        _site.Script.Within(240, () => _site.Hosts.Any(host => !host.HasPower));
+        _site.Script.Within(300, () => _site.Hosts.Any(host => !host.HasPower));
         _site.Script.Throughout(70, () => _site.Hosts.Any(host => host.HasPower));
     }
 }

@@ -16,6 +16,9 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     public Dictionary<SimulatedHost, int> ActsAfterMs { get; } =
         world.Hosts.ToDictionary(host => host, _ => world.HazardRandom.Next(20_001));
 
+    /// <summary>How long the login at a host's board takes, before any action.</summary>
+    public Dictionary<string, int> LoginMs { get; } = [];
+
     /// <summary>The hosts that reach no board.</summary>
     public HashSet<SimulatedHost> Unplugged { get; } = [];
 
@@ -72,6 +75,11 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(ms), time, ct);
             throw new TimeoutException();
+        }
+
+        if (LoginMs.TryGetValue(request.Node, out ms))
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(ms), time, ct);
         }
 
         await ReachAsync(from, request.Node, time, ct);
