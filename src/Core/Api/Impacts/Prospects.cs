@@ -16,7 +16,7 @@ internal sealed class Prospects(Plan? plan, ILookup<string, Interruption> copies
 
     /// <summary>Why there is no place for a service, or for its promoted role; null if there is one.</summary>
     public Shortfall? ShortfallOf(Interruption end) => DemandOf(end.Resource) is { Shortfall: { } shortfall } demand
-        && (end.IsOfRole || !demand.IsPlaced) && !NextPrimaries(shortfall).Any()
+        && (end.IsOfRole || !demand.IsPlaced) && NextPrimaries(shortfall).Count == 0
             ? shortfall
             : null;
 
