@@ -70,8 +70,8 @@ def run(table, part, project, chosen, methods, deadline, variables):
     report = folder / f"{project}.xml"
     report.unlink(missing_ok=True)
     ended = steps.run(
-        [program(project), "--no-ansi", "--no-progress", "--explicit", "on", "--results-directory", folder,
-         "--report-xunit", "--report-xunit-filename", report.name, "--filter-method", *filters(chosen, methods)],
+        [program(project), "--no-ansi", "--progress", "off", "--explicit", "on", "--results-directory", folder,
+         "--report-xunit-xml", "--report-xunit-xml-filename", report.name, "--filter-method", *filters(chosen, methods)],
         folder / f"{project}.log", deadline, variables)
     if ended.is_cut:
         failed = re.findall(r"^failed (.*(?:\n  .*)*)", ended.output(), re.M)

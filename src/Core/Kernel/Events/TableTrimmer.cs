@@ -44,7 +44,10 @@ internal sealed class TableTrimmer(IKeyValueStore store, LeaderWriter writer, Ti
             await TrimAsync(table, sizes, ct);
         }
 
-        (_sizes, _usedBytes, _trimmedAt, _wait) = (sizes, usedBytes, time.GetTimestamp(), Interval);
+        _sizes = sizes;
+        _usedBytes = usedBytes;
+        _trimmedAt = time.GetTimestamp();
+        _wait = Interval;
         return Interval;
     }
 

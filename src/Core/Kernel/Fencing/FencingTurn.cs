@@ -83,7 +83,8 @@ internal sealed class FencingTurn(
             if (length <= lookTime + WatchInterval)
             {
                 await DelayAsync(length, ct);
-                (Waited, _waitsUntil) = (Waited + length, TimeSpan.Zero);
+                Waited += length;
+                _waitsUntil = TimeSpan.Zero;
                 return answer;
             }
 

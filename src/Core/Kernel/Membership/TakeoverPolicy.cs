@@ -145,7 +145,9 @@ internal static class TakeoverPolicy
     /// </summary>
     public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach, TimeSpan elapsed)
     {
-        var (snapshot, self, other) = (input.Snapshot, input.Self, input.Other);
+        var snapshot = input.Snapshot;
+        var self = input.Self;
+        var other = input.Other;
         if (!MayFenceBack(input))
         {
             var waited = Waits.Longest(elapsed, TimeSpan.Zero);

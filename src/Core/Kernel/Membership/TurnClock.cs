@@ -27,7 +27,8 @@ internal sealed class TurnClock(TimeProvider time)
     {
         if (status.HasQuorum || other is null)
         {
-            (_coreTimeoutEnds, _gracePeriodEnds) = (null, null);
+            _coreTimeoutEnds = null;
+            _gracePeriodEnds = null;
             IsUnsure &= !status.HasQuorum;
             return;
         }

@@ -28,11 +28,14 @@ internal static class FailedPrimaries
             .Any(other => other is { State: RecordedState.Started } && (other.Promoted || other.Since < failed));
 
     /// <summary>The instances of a globally unique clone each have a name of their own.</summary>
-    private static IEnumerable<string> NamesOfCopies(ClusterSnapshot snapshot, ResourceOnNode at) =>
-        InstanceNames.ResourceOf(at.Resource) is var resource && resource == at.Resource
+    private static IEnumerable<string> NamesOfCopies(ClusterSnapshot snapshot, ResourceOnNode at)
+    {
+        var resource = InstanceNames.ResourceOf(at.Resource);
+        return resource == at.Resource
             ? [resource]
             : snapshot.Resources.Keys.Select(one => one.Resource)
                 .Where(name => InstanceNames.ResourceOf(name) == resource).Distinct();
+    }
 
     private static bool IsPrimary(ResourceRecord record) => record is { State: RecordedState.Started, Promoted: true };
 }

@@ -136,7 +136,9 @@ internal sealed partial class WatchdogFeeder(
         }
 
         // This host has outlived a timeout without a keep-alive, so the timer may be gone, as with its BMC.
-        var failure = _refusal is var (since, reason) && time.GetElapsedTime(since) >= _device?.Timeout ? reason : "";
+        var failure = _refusal is { } refusal && time.GetElapsedTime(refusal.Since) >= _device?.Timeout
+            ? refusal.Reason
+            : "";
         if (failure != _failure)
         {
             _failure = failure;

@@ -67,7 +67,7 @@ public sealed class FailedStopTests : IDisposable
     public async Task Stop_AfterAFailedOne_SucceedsOnceTheDaemonIsGone(string agent, string mark)
     {
         _folder.Script("pid", "");
-        _daemons.Add(Process.Start(new ProcessStartInfo("sleep", "600") { Environment = { [mark] = _resource } })!);
+        _daemons.Add(Subprocess.Start(new ProcessStartInfo("sleep", "600") { Environment = { [mark] = _resource } }));
         await using var driver = await StartDriverAsync();
         await ActAsync(driver, agent, ResourceAction.Monitor);
         await ActAsync(driver, agent, ResourceAction.Stop);
@@ -82,8 +82,8 @@ public sealed class FailedStopTests : IDisposable
     public async Task Stop_OfAScriptThatFailsBecauseItsDaemonHasCrashed_Succeeds()
     {
         _folder.Script("pid", "");
-        _daemons.Add(Process.Start(
-            new ProcessStartInfo("sleep", "600") { Environment = { ["MICROKERNEL_RESOURCE"] = _resource } })!);
+        _daemons.Add(Subprocess.Start(
+            new ProcessStartInfo("sleep", "600") { Environment = { ["MICROKERNEL_RESOURCE"] = _resource } }));
         await using var driver = await StartDriverAsync();
         await ActAsync(driver, Lsb, ResourceAction.Monitor);
         EndDaemons();

@@ -42,7 +42,7 @@ public sealed class KernelSuiteTests : MachineTest
                 "sh", "-c",
                 $"""
                 . /run/host/facts && {before} || exit
-                /run/repository/artifacts/bin/{program}/debug/{program} --no-progress --results-directory /run/host/log \
+                /run/repository/artifacts/bin/{program}/debug/{program} --progress off --results-directory /run/host/log \
                     --output detailed {options.Replace("*", "\\*", StringComparison.Ordinal)} >/run/host/log/suite.log 2>&1
                 code=$?
                 cat /run/host/log/suite.log
