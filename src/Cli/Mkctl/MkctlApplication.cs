@@ -59,6 +59,11 @@ internal static class MkctlApplication
                     : throw UsageErrors.Of(parsed);
             }
 
+            if (arguments.Any(argument => argument.Contains(InputValues.Undecodable, StringComparison.Ordinal)))
+            {
+                throw new BadInputException("an argument", "Not UTF-8 text: convert it with iconv");
+            }
+
             return await parsed.InvokeAsync(
                 new InvocationConfiguration
                 {

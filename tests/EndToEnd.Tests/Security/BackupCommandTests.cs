@@ -76,6 +76,18 @@ public sealed class BackupCommandTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Passphrase_ThatIsNotUtf8_OpensItsBackupButMakesNoNewOne()
+    {
+        File.WriteAllText(Passphrase, "correct horse b\uFFFDttery");
+        (await OnAsync(First, "backup", Backup, "--passphrase-file", Passphrase)).Succeeded();
+
+        File.WriteAllText(Passphrase, "correct horse b\u00E4ttery", System.Text.Encoding.Latin1);
+
+        (await OnAsync(First, "backups", "verify", Backup, "--passphrase-file", Passphrase)).Succeeded();
+        AssertFails("Not UTF-8", await OnAsync(First, "backup", Backup + ".new", "--passphrase-file", Passphrase));
+    }
+
+    [Fact]
     public async Task Restore_OfALeaseAndOfWhatWasRevokedSince_BringsNoneOfThemBack()
     {
         await _cluster.IssueAsync("bob", "viewer");

@@ -6,8 +6,8 @@ namespace Microkernel.Cli.Terminals;
 /// <summary>Reads values of one line each, such as passwords. It takes all of the input, or refuses it.</summary>
 internal static class InputValues
 {
-    /// <summary>What the terminal's decoder makes of a byte that it cannot read.</summary>
-    private const char Undecodable = '\uFFFD';
+    /// <summary>What .NET makes of a byte that it cannot read.</summary>
+    public const char Undecodable = '\uFFFD';
 
     /// <summary>Prompts for each value without showing it. Without a keyboard, it reads a line for each.</summary>
     /// <exception cref="CommandFailure">A value is missing, or there is more input than that.</exception>

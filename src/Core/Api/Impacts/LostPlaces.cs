@@ -26,7 +26,9 @@ internal sealed class LostPlaces(PlanComparison change)
                 "no other node can run resources now. Bring one back first, shut all down with 'mkctl cluster stop'");
         }
 
-        var obstacle = change.Plan.Demands.GetValueOrDefault(shortfall.Resource)?.Obstacle;
+        var obstacle = change.Plan.Demands.GetValueOrDefault(shortfall.Resource)?.Obstacle is { Length: > 0 } text
+            ? text
+            : "it is not to have that role";
         var through = shortfall.Resource == end.Resource ? "" : $"{shortfall.Resource} is needed, and ";
         return end.Lasts(cause, $"{through}{obstacle}{AdviceFor(cause, shortfall)}");
     }

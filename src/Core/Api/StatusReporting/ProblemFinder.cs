@@ -245,8 +245,9 @@ internal static class ProblemFinder
         if (resource.State == RunState.Failed)
         {
             var failed = resource.Instances.Where(one => one.State == RunState.Failed).Select(one => one.Node);
-            var isBlocked = failures.Exists(one => one.Operation == "stop" && failed.Contains(one.Node));
-            problems.Add(Wording.ResourceFailed(resource.Name, failed, resource.Reason, isBlocked));
+            var stop = failures.Find(one => one.Operation == "stop" && failed.Contains(one.Node));
+            var reason = stop is null ? resource.Reason : $"{resource.Reason}. Its last stop: {stop.Reason}";
+            problems.Add(Wording.ResourceFailed(resource.Name, failed, reason, isOfStop: stop is not null));
         }
         else if (failures.Count > 0)
         {

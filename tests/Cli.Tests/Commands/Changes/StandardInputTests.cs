@@ -23,6 +23,17 @@ public class StandardInputTests
         Assert.Equal(value, cluster["Secret/db"].Secret.Values["password"]);
     }
 
+    [Fact]
+    public async Task Argument_ThatIsNotUtf8_IsRefused()
+    {
+        await using var cluster = await DeclaredCluster.StartAsync(Node);
+
+        var run = await RunAsync(cluster, Piped(""), "set a attributes.city=K\uFFFDln");
+
+        Assert.Contains("Not UTF-8", run.Error, StringComparison.Ordinal);
+        Assert.Empty(cluster.Applied);
+    }
+
     [Theory]
     [InlineData("one\ntwo\n", "more lines")]
     [InlineData("one\n\ntwo", "more lines")]

@@ -355,7 +355,8 @@ internal sealed partial class FirstDay
 
     private void ExpectForetoldPanic(int slack)
     {
-        var wait = RecoveryWaits.Of(_serving.Core!.Snapshot, new() { Node = _serving.Name }, _serving.Core.Get<IQuorum>())
+        var core = _serving.Core!;
+        var wait = RecoveryWaits.Of(core.Snapshot, new() { Node = _serving.Name }, core.Get<IQuorum>())
             .Single(one => one.Fault == DrillFault.Panic).Wait.Seconds;
         var began = _site.World.NowMs;
         _serving.Pause(ForGoodMs);

@@ -14,6 +14,8 @@ internal static class Clones
 
     private const string Switchover = "Location ban = resource: db, node: n1, role: Promoted, score: -INFINITY";
 
+    private static readonly string[] Promotion = ["pre-promote ", "promote ", "post-promote "];
+
     private static readonly string[] Lists = ["active", "promoted", "unpromoted", "demote", "stop", "start", "promote"];
 
     [Scenario(4)]
@@ -26,14 +28,23 @@ internal static class Clones
         Compare("switch back", stage.Delete("ban"));
         Compare("replica fails", stage.Fail(ResourceAction.Monitor, "db", "n2"));
         Compare("replica is gone", stage.Kill("db", "n3"));
-        Compare("primary fails", stage.Fail(ResourceAction.Monitor, "db", "n1"));
-        Compare("primary is gone", stage.Kill("db", "n1"), without: "demote ");
-        stage.CleanUp("db");
+        // Pacemaker promotes the failed primary again, and we promote a healthy replica.
+        Compare("primary fails", stage.Fail(ResourceAction.Monitor, "db", "n1"), Promotion);
+        ReturnRole();
+        Compare("primary is gone", stage.Kill("db", "n1"), ["demote ", .. Promotion]);
+        ReturnRole();
         Compare("standby", Standby(true));
         Compare("end of standby", Standby(false));
         Compare("primary's host is lost", stage.Break("n1"));
         Compare("primary's host returns", stage.Do(() => script.Repair(stage["n1"])).Wait(30));
         Compare("stop", stage.Then(Database.Replace("db = ", "db = targetRole: Stopped, ", StringComparison.Ordinal)));
+
+        void ReturnRole()
+        {
+            Expect(stage.Places == "db@n1 db@n2* db@n3", stage.Places);
+            stage.CleanUp("db").Then("Location home = resource: db, node: n1, role: Promoted, score: INFINITY");
+            stage.Delete("home").Rest().Mark();
+        }
 
         Stage Standby(bool on) => stage.Do(() =>
             script.Change(Microkernel.V1.Object.SpecOneofCase.Node, "n1", found => found.Node.Standby = on));
@@ -61,7 +72,7 @@ internal static class Clones
         stage.Fail(ResourceAction.Monitor, "db", "n2").Do(() => script.Repair(stage["n2"])).Wait(30);
 
         // Its stop begins with a demotion, in case the probe has hidden a primary.
-        Compare("replica fails", stage, without: "demote ");
+        Compare("replica fails", stage, "demote ");
     }
 
     [Scenario(4)]
@@ -95,7 +106,7 @@ internal static class Clones
         Attributes = { new AttributeChange { Name = "promotion:db", Value = "1001" } },
     };
 
-    private static void Compare(string scenario, Stage stage, string without = "monitor")
+    private static void Compare(string scenario, Stage stage, params string[] without)
     {
         using var trace = new StreamReader(typeof(Clones).Assembly.GetManifestResourceStream("pacemaker.txt")!);
         var theirs = Text(trace.ReadToEnd().Split($"== {scenario}\n")[1].Split("== ")[0].TrimEnd().Split('\n'));
@@ -104,7 +115,8 @@ internal static class Clones
         stage.Mark();
 
         string Text(IEnumerable<string> lines) => string.Join('\n', lines.Where(line =>
-            !new[] { " ", "monitor", "probe", without }.Any(word => line.StartsWith(word, StringComparison.Ordinal))));
+            !new[] { " ", "monitor", "probe" }.Concat(without)
+                .Any(word => line.StartsWith(word, StringComparison.Ordinal))));
     }
 
     /// <summary>The calls since the last mark, in the form of a trace.</summary>

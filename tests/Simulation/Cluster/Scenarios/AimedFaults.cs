@@ -118,7 +118,7 @@ internal sealed class AimedFaults(Script script)
             _world.Moods.Set(host, resource, ResourceAction.Start, AgentMood.Long);
         }
 
-        script.Change(Kind.Resource, resource, one => one.Resource.TargetRole = TargetRole.Stopped);
+        script.Change(Kind.Resource, resource, one => one.Resource.TargetRole = TargetRole.Stopped, force: true);
         script.Wait(3);
         script.Change(Kind.Resource, resource, one => one.Resource.TargetRole = TargetRole.Started);
         script.Wait(3);

@@ -173,7 +173,7 @@ internal sealed class PlannedWork(Script script)
 
     private void Toggle(Kind kind, string name, Action<Microkernel.V1.Object, bool> set)
     {
-        script.Change(kind, name, found => set(found, true));
+        script.Change(kind, name, found => set(found, true), force: kind == Kind.Resource);
         script.Wait(_random.Next(15));
         script.Change(kind, name, found => set(found, false));
     }

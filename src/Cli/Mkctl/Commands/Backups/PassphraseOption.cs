@@ -20,14 +20,34 @@ internal sealed class PassphraseOption : Option<string?>
         HelpName = "PATH";
     }
 
-    /// <summary>Returns the first line of a file, or of standard input for "-".</summary>
-    public static string ReadFile(CommandSession session, string path)
+    /// <summary>
+    /// Returns the first line of a file that backups already depend on. Bytes that are not UTF-8 are part of their key.
+    /// </summary>
+    public static string ReadInUse(string path) =>
+        File.Exists(path) && File.ReadLines(path).FirstOrDefault() is { Length: > 0 } line ? line : throw Missing(path);
+
+    /// <summary>Returns the passphrase; null without the option. A new one is typed twice.</summary>
+    public string? Read(CommandSession session, bool isNew = false)
+    {
+        var path = session.Value(this);
+        if (path != "-" || !session.Terminal.InIsTerminal)
+        {
+            return path is null ? null : path == "-" || isNew ? ReadText(session, path) : ReadInUse(path);
+        }
+
+        var typed = InputValues.Ask(session.Terminal, isNew ? [Key, $"repeated {Key}"] : [Key], "the backup");
+        return typed[0] == typed[^1]
+            ? typed[0]
+            : throw new CommandFailure(ExitCodes.Usage, "The two passphrases differ.");
+    }
+
+    private static string ReadText(CommandSession session, string path)
     {
         using var stream = path == "-" ? session.Terminal.In : File.Exists(path) ? File.OpenRead(path) : Stream.Null;
         var name = path == "-" ? Terminal.InName : path;
         if (InputText.ReadLines(stream, name, Limits.InputCharacters) is not [{ Length: > 0 } first, .. var rest])
         {
-            throw CommandFailure.Usage(Flag, path, "a file with the passphrase in its first line");
+            throw Missing(path);
         }
 
         if (rest.Length > 0)
@@ -38,18 +58,6 @@ internal sealed class PassphraseOption : Option<string?>
         return first;
     }
 
-    /// <summary>Returns the passphrase; null without the option. A new one is typed twice.</summary>
-    public string? Read(CommandSession session, bool isNew = false)
-    {
-        var path = session.Value(this);
-        if (path != "-" || !session.Terminal.InIsTerminal)
-        {
-            return path is null ? null : ReadFile(session, path);
-        }
-
-        var typed = InputValues.Ask(session.Terminal, isNew ? [Key, $"repeated {Key}"] : [Key], "the backup");
-        return typed[0] == typed[^1]
-            ? typed[0]
-            : throw new CommandFailure(ExitCodes.Usage, "The two passphrases differ.");
-    }
+    private static CommandFailure Missing(string path) =>
+        CommandFailure.Usage(Flag, path, "a file with the passphrase in its first line");
 }

@@ -90,7 +90,7 @@ internal sealed class ScheduledBackups(CommandSession session, string cluster, s
     private async Task FinishAsync(string draft, BackupSchedule schedule, LocalDaemon daemon)
     {
         var passphrase = schedule.PassphraseFile.Length > 0
-            ? PassphraseOption.ReadFile(session, schedule.PassphraseFile)
+            ? PassphraseOption.ReadInUse(schedule.PassphraseFile)
             : null;
         if (passphrase is not null)
         {
