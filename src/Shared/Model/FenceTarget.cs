@@ -21,6 +21,14 @@ public sealed record FenceTarget(string Parameter, string Value, string Identity
     private static readonly string[] Manners =
         ["delay", "timeout", "wait", "retry", "verbose", "debug", "quiet", "passw", "action", "option", "method"];
 
+    // Parts of the names of parameters that say how an agent logs in.
+    private static readonly string[] Logins =
+        ["user", "login", "community", "ssl", "tls", "identity_file", "snmp_", "auth", "token", "secret", "_key"];
+
+    /// <summary>Gets what stays of <see cref="Identity"/> when the login to the device is corrected.</summary>
+    public string Outlet => string.Join('\n', Identity.Split('\n')
+        .Where(line => line.Split('=', 2) is not [var name, _] || !Logins.Any(name.Contains)));
+
     /// <summary>Gets the host that a STONITH plugin is declared for; null where it says none.</summary>
     public string? Host { get; init; }
 

@@ -48,7 +48,9 @@ internal sealed class DeviceCheckRecorder(
     public async Task RecordPowerAsync(CheckTarget target, bool saidOff, CancellationToken ct)
     {
         var key = FenceTrust.KeyOf(target.Snapshot, target.Node, target.Step);
-        if (tracker.Current.FenceTargets.GetValueOrDefault(key)?.SaidOff == saidOff
+        var outlet = FenceTrust.OutletOf(target.Snapshot, target.Node, target.Step);
+        var known = tracker.Current.FenceTargets.GetValueOrDefault(key);
+        if ((known?.SaidOff == saidOff && known.Outlet == outlet)
             || (saidOff && !await StillRunsAsync(target.Snapshot, target.Node, ct)))
         {
             return;
@@ -58,7 +60,12 @@ internal sealed class DeviceCheckRecorder(
         var isSameCore = (target with { Snapshot = tracker.Current }) is { MustBeOn: true } now
             && now.Incarnation == target.Incarnation;
         var basis = !saidOff && isSameCore ? tracker.Current : target.Snapshot;
-        var record = new FenceTargetRecord { SaidOff = saidOff, Since = time.GetUtcNow().ToTimestamp() };
+        var record = new FenceTargetRecord
+        {
+            SaidOff = saidOff,
+            Since = time.GetUtcNow().ToTimestamp(),
+            Outlet = outlet,
+        };
         var change = new Transaction().IfUnchanged(Tables.Members, target.Node, basis);
         await writer.CommitAndWaitAsync(change.Put(Tables.FenceTargets, key, record), ct);
     }

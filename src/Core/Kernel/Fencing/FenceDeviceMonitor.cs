@@ -135,7 +135,7 @@ internal sealed class FenceDeviceMonitor(
         var declared =
             from node in snapshot.OfKind(Kind.Node).Select(one => one.Name())
             from step in FencingLevels.StepsOf(snapshot, node)
-            select FenceTrust.KeyOf(snapshot, node, step);
+            select FenceTrust.RecordKeyOf(snapshot, node, step);
         var deletions = new Transaction();
         deletions.Add(snapshot.FenceTargets.Keys.Except(declared).Select(Tables.FenceTargets.Delete)
             .Concat(snapshot.FencingWorked.Keys.Except(snapshot.Members.Keys).Select(Tables.FencingWorked.Delete))

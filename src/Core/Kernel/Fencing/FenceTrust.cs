@@ -12,11 +12,27 @@ namespace Microkernel.Kernel.Fencing;
 internal static class FenceTrust
 {
     /// <summary>Names what a step switches. Another address or outlet changes it; another timeout does not.</summary>
-    public static string KeyOf(ClusterSnapshot snapshot, string node, FencingStep step)
+    public static string KeyOf(ClusterSnapshot snapshot, string node, FencingStep step) =>
+        DigestOf(snapshot, node, step, target => target.Identity);
+
+    /// <summary>The same without the login.</summary>
+    public static string OutletOf(ClusterSnapshot snapshot, string node, FencingStep step) =>
+        DigestOf(snapshot, node, step, target => target.Outlet);
+
+    /// <summary>
+    /// The key of what a step has said. A login is often corrected only when the node is lost, so what the outlet said
+    /// under the earlier one counts until it answers again.
+    /// </summary>
+    public static string RecordKeyOf(ClusterSnapshot snapshot, string node, FencingStep step)
     {
-        var device = SpecOf(snapshot, step);
-        var target = FenceTarget.Of(device, step, node, snapshot.Agents)?.Identity ?? $"{step.Device} {device.Agent}";
-        return $"{node}/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(target)), 0, 8)}";
+        var key = KeyOf(snapshot, node, step);
+        if (snapshot.FenceTargets.ContainsKey(key))
+        {
+            return key;
+        }
+
+        var outlet = OutletOf(snapshot, node, step);
+        return snapshot.FenceTargets.FirstOrDefault(one => one.Value.Outlet == outlet).Key ?? key;
     }
 
     public static FenceDeviceSpec SpecOf(ClusterSnapshot snapshot, FencingStep step) =>
@@ -34,7 +50,7 @@ internal static class FenceTrust
         level.Devices.Any(step => IsEarned(snapshot, level.Node, step));
 
     public static bool IsEarned(ClusterSnapshot snapshot, string node, FencingStep step) =>
-        snapshot.FenceTargets.GetValueOrDefault(KeyOf(snapshot, node, step)) is { SaidOff: false };
+        snapshot.FenceTargets.GetValueOrDefault(RecordKeyOf(snapshot, node, step)) is { SaidOff: false };
 
     /// <summary>The last fencing that switched a node off, unless its targets were changed since.</summary>
     public static FencingWorkedRecord? LastWorked(ClusterSnapshot snapshot, string node) =>
@@ -55,4 +71,14 @@ internal static class FenceTrust
         let node = level.FencingLevel.Node
         from step in level.FencingLevel.Devices.Where(one => IsLost(snapshot, node, one)).Take(1)
         select (level, step.Device, $"it reported \"off\" while {node} was running");
+
+    private static string DigestOf(
+        ClusterSnapshot snapshot, string node, FencingStep step, Func<FenceTarget, string> describe)
+    {
+        var device = SpecOf(snapshot, step);
+        var text = FenceTarget.Of(device, step, node, snapshot.Agents) is { } target
+            ? describe(target)
+            : $"{step.Device} {device.Agent}";
+        return $"{node}/{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 8)}";
+    }
 }

@@ -116,7 +116,8 @@ internal static class Clones
 
         string Text(IEnumerable<string> lines) => string.Join('\n', lines.Where(line =>
             !new[] { " ", "monitor", "probe" }.Concat(without)
-                .Any(word => line.StartsWith(word, StringComparison.Ordinal))));
+                .Any(word => line.StartsWith(word, StringComparison.Ordinal)))
+            .Select(line => without.Contains("promote ") ? line.Split(" promote=")[0] : line));
     }
 
     /// <summary>The calls since the last mark, in the form of a trace.</summary>

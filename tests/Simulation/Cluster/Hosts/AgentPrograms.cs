@@ -135,7 +135,8 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
                 host.StartedWith[resource] = ValueOf(request.Parameters);
                 _hidden.Remove(resource);
                 return Start(resource, mood);
-            case ResourceAction.Stop when isSeen && mood == AgentMood.LosesPidFile:
+            case ResourceAction.Stop when isSeen && mood == AgentMood.LosesPidFile
+                && FootprintOf(resource).HasShownARun:
                 return Hide(resource);
             case ResourceAction.Stop:
                 _incoming.Remove(resource);

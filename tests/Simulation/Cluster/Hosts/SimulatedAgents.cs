@@ -129,7 +129,13 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
         if (world.Misreading.Mistake != PlantedMistake.ProgramsForgotten
             && host.Programs.Of(request.Resource) is { } earlier)
         {
-            await Task.Delay(earlier.IsOverdue ? request.Timeout.ToTimeSpan() : TimeSpan.FromSeconds(2), time);
+            var second = TimeSpan.FromSeconds(1);
+            var left = earlier.IsOverdue ? request.Timeout.ToTimeSpan() : 2 * second;
+            for (; left > TimeSpan.Zero && host.Programs.Of(request.Resource) is not null; left -= second)
+            {
+                await Task.Delay(second, time);
+            }
+
             if (host.Programs.Of(request.Resource) is { } still)
             {
                 host.Programs.HasMissedDemote |= still.IsOverdue && request.Action == ResourceAction.Demote;

@@ -13,6 +13,9 @@ internal sealed class SimulatedFootprint(ClusterWorld world, SimulatedHost host,
     public bool NeedsConfirmation => !host.Active.Contains(resource)
         && History is { Stop: StopProgress.Failed, Sighting: Sighting.Started or Sighting.Traceless };
 
+    /// <summary>False after a failed start that left no trace, since nothing can know of that run.</summary>
+    public bool HasShownARun => IsPresent() || History.Sighting != Sighting.None;
+
     public bool IsPresent() =>
         host.Active.Contains(resource) && !(world.Has(Hazards.LostPidFiles) && resource == "mail");
 

@@ -43,6 +43,22 @@ internal static class NewDevices
         Expect(!host.HasPower);
     }
 
+    [Scenario(4)]
+    public static void Login_IsCorrectedWhenTheNodeIsLost_FencesIt(Script script)
+    {
+        var (boards, host, _) = Boards.Install(script);
+        DeclareOutlet(script, host);
+        script.Wait(70);
+        boards.FailsAfterMs["power"] = 100;
+        Break(host);
+        script.Wait(20);
+
+        script.Change(Kind.FenceDevice, "power", found => found.FenceDevice.Parameters["username"] = "new");
+        boards.FailsAfterMs.Clear();
+
+        script.Within(120, () => script.AllRuns);
+    }
+
     [Scenario(2)]
     public static void TrustedAgent_HasNeverAnswered_FencesItsLostNode(Script script)
     {
