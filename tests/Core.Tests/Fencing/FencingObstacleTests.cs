@@ -36,6 +36,17 @@ public sealed class FencingObstacleTests
     }
 
     [Fact]
+    public void Node_WithScriptsThatCannotBeChecked_HasNoObstacle()
+    {
+        var skipped = new DeviceCheckRecord { Reason = "it does not describe itself, and is run only to fence" };
+
+        var snapshot = Declared.Write(
+            [Tables.DeviceChecks.Put("bmc", skipped), Tables.DeviceChecks.Put("left", skipped)]);
+
+        Assert.Equal("", FencingObstacle.Of(snapshot, "a"));
+    }
+
+    [Fact]
     public void Node_WithoutALevel_HasAnObstacle() =>
         Assert.Equal("it has no fence device", FencingObstacle.Of(Declared, "b"));
 }

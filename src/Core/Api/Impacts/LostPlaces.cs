@@ -30,7 +30,7 @@ internal sealed class LostPlaces(PlanComparison change)
             ? text
             : "it is not to have that role";
         var through = shortfall.Resource == end.Resource ? "" : $"{shortfall.Resource} is needed, and ";
-        return end.Lasts(cause, $"{through}{obstacle}{AdviceFor(cause, shortfall)}");
+        return end.Lasts(cause, $"{through}{obstacle}{AdviceFor(cause, shortfall, obstacle)}");
     }
 
     private ImpactCause CauseOf(Interruption end, Shortfall shortfall) => shortfall.Cause switch
@@ -46,7 +46,7 @@ internal sealed class LostPlaces(PlanComparison change)
         _ => ImpactCause.Constrained,
     };
 
-    private static string AdviceFor(ImpactCause cause, Shortfall shortfall) => cause switch
+    private static string AdviceFor(ImpactCause cause, Shortfall shortfall, string said) => cause switch
     {
         ImpactCause.Requested or ImpactCause.Pinned => "",
         ImpactCause.Dependent => ". Disable them together",
@@ -56,7 +56,7 @@ internal sealed class LostPlaces(PlanComparison change)
         ImpactCause.NodeLost => ". Wait for that node, confirm that it is off with 'mkctl fence confirm'",
         _ when shortfall.Cause == ShortfallCause.NotKnown => ". Repeat when all nodes have joined",
         _ when shortfall is { Cause: ShortfallCause.Drained, Constraints: var names }
-            && names.FirstOrDefault(one => one.Length > 0) is { } constraint =>
+            && names.FirstOrDefault(one => !said.Contains(one, StringComparison.Ordinal)) is { } constraint =>
             $", and {constraint} rules out another node. Fix that first",
         _ => ". Fix that first",
     };

@@ -21,6 +21,7 @@ internal static class FencingObstacle
     /// <summary>A device that was changed since its check counts too: it is checked again at once.</summary>
     private static IEnumerable<string> FailedChecks(ClusterSnapshot snapshot, FencingLevelSpec level) =>
         from step in level.Devices
-        where snapshot.DeviceChecks.GetValueOrDefault(step.Device) is { Reason.Length: > 0 }
+        where snapshot.DeviceChecks.GetValueOrDefault(step.Device) is { Reason.Length: > 0 } check
+            && !DeviceProbe.SaysOnlyToFence(check.Reason)
         select $"fence device {step.Device} fails its check";
 }
