@@ -18,7 +18,7 @@ public sealed class Chassis(HostSpec host, LabTopology topology, string director
     private string[] _namespaces = [];
 
     /// <summary>Gets whether any process of the host lives.</summary>
-    public bool IsOn => _launcher is { HasExited: false } || ProcFs.ProcessesIn(_namespaces).Count > 0;
+    public bool IsOn => _launcher is { HasExited: false };
 
     /// <summary>Gets the id of the host's first process in the site's PID namespace; 0 when it never ran.</summary>
     public int FirstProcess => _firstProcess;
@@ -55,6 +55,8 @@ public sealed class Chassis(HostSpec host, LabTopology topology, string director
                 return;
             }
 
+            // Linux gives the numbers of namespaces that have ended to the next host that boots.
+            _namespaces = IsOn ? _namespaces : [];
             await KillAsync(_launcher, cancellationToken);
             var left = ProcFs.ProcessesIn(_namespaces);
             for (var waited = Stopwatch.StartNew(); left.Count > 0; left = ProcFs.ProcessesIn(_namespaces))
