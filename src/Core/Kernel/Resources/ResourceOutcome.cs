@@ -53,7 +53,7 @@ internal static class ResourceOutcome
             && (kind == Order.Probe ? !mayHaveRun || before.Unconfirmed : before.Unconfirmed)
             && response.State is not (ResourceState.Started or ResourceState.Promoted);
         next.NeverRan = (kind == Order.Start || before.NeverRan) && state != RecordedState.Started
-            && !(isStopped && context.IsManaged);
+            && !(isStopped && context.IsManaged) && (kind, response.State) is not (Order.Stop, ResourceState.Started);
         if (!failed && kind is Order.Start or Order.MigrateTo or Order.MigrateFrom)
         {
             next.MayHaveLeftFor = "";

@@ -35,9 +35,11 @@ internal sealed class Footprints(ResourceNotes notes)
             _owners[name] = operation.Resource;
         }
 
+        // What a unit pulls in, such as an automount, is not its own, and systemd knows its processes.
+        var startsScript = operation.Action == ResourceAction.Start && operation.Agent.Split(':')[0] != "systemd";
         return StopEvidence.RunAsync(
             operation, new Footprint(this, operation.Resource, declared, unit),
-            operation.Action == ResourceAction.Start ? () => StartAsync(operation.Resource, declared, act) : act);
+            startsScript ? () => StartAsync(operation.Resource, declared, act) : act);
     }
 
     /// <summary>Adds what a <see cref="DaemonSearch"/> has found.</summary>
@@ -61,7 +63,8 @@ internal sealed class Footprints(ResourceNotes notes)
             var after = HostHoldings.Read();
             if (declared is null || !after.Contains(declared))
             {
-                List<string> added = [.. after.Except(before).Where(name => !IsOfAnother(name, resource))];
+                var added = after.Except(before)
+                    .Where(name => !HostHoldings.ComesByItself(name) && !IsOfAnother(name, resource)).ToList();
                 Change(resource, note => note with { Holdings = added });
             }
         }

@@ -6,15 +6,14 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>The addresses and mounts of this host, each by a name that people can read.</summary>
 internal static class HostHoldings
 {
-    /// <summary>systemd mounts these for each login and for each unit with credentials.</summary>
-    private static readonly string[] OfSystemd = ["/run/user/", "/run/credentials/"];
-
     public static HashSet<string> Read() =>
     [
         .. ServiceAddress.OfHost().Where(address => !address.IsIPv6LinkLocal).Select(NameOf),
-        .. MountEvents.Points().Where(point => !OfSystemd.Any(own => point.StartsWith(own, StringComparison.Ordinal)))
-            .Select(NameOf),
+        .. MountEvents.Points().Select(NameOf),
     ];
+
+    /// <summary>Logins, credentials and namespaces bring mounts below /run at any time.</summary>
+    public static bool ComesByItself(string name) => name.StartsWith($"{NameOf("/run")}/", StringComparison.Ordinal);
 
     /// <summary>The address or mount that a resource of a well-known agent consists of; otherwise null.</summary>
     public static string? Of(ResourceOperation operation) =>

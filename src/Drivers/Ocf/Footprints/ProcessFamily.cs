@@ -8,6 +8,8 @@ namespace Microkernel.Drivers.Ocf;
 /// <param name="isUnitOfAnother">Whether a control group is the unit of another resource.</param>
 internal sealed class ProcessFamily(string resource, IReadOnlyList<string> units, Func<string, bool> isUnitOfAnother)
 {
+    private readonly uint _mark = ResourceMark.Of(resource);
+
     /// <summary>
     /// Returns what has its mark or is in its units, the known processes with what began later in their sessions, and
     /// the descendants of all these.
@@ -40,7 +42,7 @@ internal sealed class ProcessFamily(string resource, IReadOnlyList<string> units
     private static bool IsOfCluster(HostProcess process) =>
         process.Key.Id == Environment.ProcessId || process.Name.StartsWith("microkernel", StringComparison.Ordinal);
 
-    private bool IsCertain(HostProcess process) => ResourceMark.Of(process) == resource
+    private bool IsCertain(HostProcess process) => ResourceMark.Of(process) == _mark
         || (units.Count > 0 && process.ReadControlGroups().Intersect(units).Any());
 
     private bool IsOfAnother(HostProcess process) =>

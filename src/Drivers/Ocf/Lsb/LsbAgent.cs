@@ -111,10 +111,8 @@ internal sealed class LsbAgent(string name, string path, FailureWatch watch, Sys
     private async Task<ResourceResult> ChangeAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
         var starts = operation.Action == ResourceAction.Start;
-        var marked = ToolEnvironment.Create();
-        marked[ResourceMark.ScriptVariable] = operation.Resource;
         var result = LsbOutcome.OfChange(
-            operation.Action, await RunAsync(starts ? "start" : "stop", cancellationToken, marked));
+            operation.Action, await RunAsync(starts ? "start" : "stop", cancellationToken, operation));
         if (result.Outcome is Outcome.Ok or Outcome.TimedOut)
         {
             return result;
@@ -138,14 +136,23 @@ internal sealed class LsbAgent(string name, string path, FailureWatch watch, Sys
     }
 
     private Task<ToolResult> RunAsync(
-        string action, CancellationToken cancellationToken, IReadOnlyDictionary<string, string>? environment = null) =>
-        Tool.RunAsync(
+        string action, CancellationToken cancellationToken, ResourceOperation? marked = null)
+    {
+        var environment = ToolEnvironment.Create();
+        if (marked is not null)
+        {
+            environment[ResourceMark.ScriptVariable] = marked.Resource;
+        }
+
+        return Tool.RunAsync(
             new ToolRun
             {
                 Path = path,
                 Arguments = [action],
-                Environment = environment ?? ToolEnvironment.Minimal,
+                Environment = environment,
+                Tag = marked is null ? null : ResourceMark.For(marked),
                 IgnoreBrokenPipe = true,
             },
             cancellationToken);
+    }
 }

@@ -69,6 +69,7 @@ internal sealed class OcfAgent(
                     Path = command[0],
                     Arguments = [.. command[1..], action],
                     Environment = environment,
+                    Tag = ResourceMark.For(operation),
                     Secrets = operation.Parameters.SecretValues,
                 },
                 cancellationToken);

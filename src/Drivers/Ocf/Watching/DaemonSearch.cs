@@ -53,7 +53,8 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
         // Somebody else started it: "lsb:nginx" runs nginx, and "ocf:heartbeat:apache" apache2.
         var name = operation.Agent.Split(':', '/')[^1];
         name = name[..Math.Min(name.Length, NameLengthMax)];
-        return _orphans.Value.FindAll(orphan => orphan.Name.StartsWith(name, StringComparison.OrdinalIgnoreCase));
+        return _orphans.Value.FindAll(
+            orphan => orphan.Name.StartsWith(name, StringComparison.OrdinalIgnoreCase) && !IsOfAnother(orphan));
     }
 
     /// <summary>Finds what has taken the place of daemons that ended while their resource runs on.</summary>
@@ -69,7 +70,8 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
         orphan => period.Contains(orphan.Key.Start) && !others.Any(other => other.Contains(orphan.Key.Start))
             && !IsOfAnother(orphan));
 
-    private bool IsOfAnother(HostProcess process) => ResourceMark.Of(process) is { } owner && owner != resource;
+    private bool IsOfAnother(HostProcess process) =>
+        ResourceMark.Of(process) is { } owner && owner != ResourceMark.Of(resource);
 
     private static bool IsPidFile(KeyValuePair<string, string> parameter) =>
         parameter.Key.Contains("pid", StringComparison.OrdinalIgnoreCase) && parameter.Value.StartsWith('/');

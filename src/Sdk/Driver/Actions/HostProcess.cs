@@ -67,6 +67,9 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     /// <summary>Reads the entries, "NAME=value", that it was started with; empty once it has ended.</summary>
     public string[] ReadEnvironment() => Read(Key.Id, "environ")?.Split('\0') ?? [];
 
+    /// <summary>Reads its <see cref="Linux.ProcessTag"/>; null if it has none, or has ended.</summary>
+    public uint? ReadTag() => Linux.ProcessTag.Parse(Read(Key.Id, "limits") ?? "");
+
     /// <summary>Reads its command line; empty once it has ended.</summary>
     public string[] ReadArguments() => Read(Key.Id, "cmdline")?.Split('\0') ?? [];
 

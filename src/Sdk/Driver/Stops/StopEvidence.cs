@@ -83,7 +83,7 @@ public static class StopEvidence
         return result with
         {
             Outcome = Outcome.Failed,
-            State = ResourceState.Failed,
+            State = footprint.IsPresent() ? ResourceState.Started : ResourceState.Failed,
             Reason = $"{said}; {doubt}",
             IsDoubted = true,
         };

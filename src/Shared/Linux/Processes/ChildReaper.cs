@@ -32,7 +32,8 @@ internal sealed partial class ChildReaper : IDisposable
         // Under the lock, so that a child which ends at once is known before its SIGCHLD is looked at.
         lock (_lock)
         {
-            var child = new ChildProcess(PosixSpawn.Start(run, environment, input, output, errors));
+            var child = new ChildProcess(
+                ProcessTag.Spawn(run.Tag, () => PosixSpawn.Start(run, environment, input, output, errors)));
             _children.Add(child.ProcessId, child);
             return child;
         }

@@ -33,6 +33,9 @@ public sealed class ToolRun
     /// </summary>
     public bool IgnoreBrokenPipe { get; init; }
 
+    /// <summary>The <see cref="ProcessTag"/> of it and its descendants; null for none.</summary>
+    public uint? Tag { get; init; }
+
     /// <summary>Values that are masked in what is kept of the output.</summary>
     public IEnumerable<string> Secrets { get; init; } = [];
 }

@@ -78,6 +78,36 @@ public sealed class FailedStopTests : IDisposable
         Assert.Equal(Outcome.Ok, (await ActAsync(driver, agent, ResourceAction.Stop)).Outcome);
     }
 
+    [Theory]
+    [InlineData(Ocf)]
+    [InlineData(Lsb)]
+    public async Task Stop_AfterAFailedOne_IgnoresTheDaemonOfAResourceThatStartedMeanwhile(string agent)
+    {
+        // Each start waits for the other's daemon, so both daemons begin during both starts.
+        _folder.Script("start", """
+            name=${OCF_RESOURCE_INSTANCE:-$MICROKERNEL_RESOURCE}; touch began.$name
+            until [ $(ls began.* | wc -l) = 2 ]; do sleep 0.01; done
+            env -i setsid sleep 600 <&- >&- 2>&- & echo $! > daemon.$name
+            until [ $(ls daemon.* | wc -l) = 2 ]; do sleep 0.01; done
+            """);
+        await using var driver = await StartDriverAsync();
+        var neighbour = OcfDriver.Request(agent, ResourceAction.Start);
+        neighbour.Resource = $"{_resource}-neighbour";
+        await Task.WhenAll(
+            ActAsync(driver, agent, ResourceAction.Start),
+            driver.Resources.ExecuteAsync(neighbour, cancellationToken: TestContext.Current.CancellationToken)
+                .ResponseAsync);
+        _daemons.AddRange(new[] { _resource, neighbour.Resource }.Select(name => Process.GetProcessById(
+            int.Parse(File.ReadAllText(Path.Combine(_folder.Path, $"daemon.{name}")), CultureInfo.InvariantCulture))));
+        await ActAsync(driver, agent, ResourceAction.Monitor);
+        await ActAsync(driver, agent, ResourceAction.Stop);
+
+        _daemons[0].Kill();
+        await _daemons[0].WaitForExitAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(Outcome.Ok, (await ActAsync(driver, agent, ResourceAction.Stop)).Outcome);
+    }
+
     [Fact]
     public async Task Stop_OfAScriptThatFailsBecauseItsDaemonHasCrashed_Succeeds()
     {

@@ -32,7 +32,7 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
 
     public static ExecuteResponse TimedOut => Ended(Outcome.TimedOut, ResourceState.Unspecified, "not done in time");
 
-    /// <summary>Whether a demote hung, or waited for a stuck action. The stop then has to end the role.</summary>
+    /// <summary>Whether a demote failed, or waited for a stuck action. The stop then has to end the role.</summary>
     public bool HasMissedDemote { get; set; }
 
     public bool IsIdle => _running.Count == 0;
@@ -64,7 +64,7 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
             AgentMood.Long => 60_000 + world.HazardRandom.Next(60_000),
             _ => 20 + world.Random.Next(mood == AgentMood.Slow ? 4000 : 300),
         };
-        HasMissedDemote |= mood == AgentMood.Hangs && request.Action == ResourceAction.Demote;
+        HasMissedDemote |= mood is AgentMood.Hangs or AgentMood.Fails && request.Action == ResourceAction.Demote;
         var program = new AgentProgram(Math.Min(ms, timeoutMs));
         var livesMs = mood == AgentMood.Stuck ? ms : program.AnswerMs;
         if (mood is AgentMood.Long or AgentMood.Stuck)

@@ -25,6 +25,10 @@ internal sealed class LastingFaults(Script script)
     public void PlayOne()
     {
         script.Rest();
+        // A device that has failed every check so far proves nothing, and its next check can be minutes away.
+        _world.RunUntil(_world.NowMs + 330_000, () => _world.Hosts.All(host =>
+            host.Core?.Snapshot.DeviceChecks.Values.Any(check => check.Reason.Length > 0) != true));
+        script.Wait(5);
         var hosts = _world.Hosts.Where(host => !host.IsWitness).ToList();
         var host = _world.Random.Next(2) == 0 ? script.Leader : hosts[_world.Random.Next(hosts.Count)];
         var other = hosts.First(one => one != host);
