@@ -62,6 +62,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--first", "7500014", "--seeds", "1"));
 
     [Fact]
+    public async Task Stop_ForALostQuorumThatWaitsBehindAMonitor_IsDroppedWhenTheQuorumReturns() =>
+        Assert.Equal(0, await SimulateAsync("--first", "2000627", "--seeds", "1"));
+
+    [Fact]
     public async Task Start_ThatWaitsForAPredecessorDuringARefresh_IsNoFaultOfThePlan() => Assert.Equal(0,
         await SimulateAsync(
             "--hazards", "Administration,Routine", "--hosts", "2", "--first", "941125", "--seeds", "1"));

@@ -71,7 +71,7 @@ internal sealed partial class QuorumGuard(
         {
             try
             {
-                await workers.ExecuteOwnAsync(request);
+                await workers.ExecuteOwnIfAsync(request, () => !quorum.HasQuorum);
             }
             catch (RpcException e)
             {

@@ -27,6 +27,10 @@ internal sealed partial class ResourceWorker
     public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, bool isOfLeader) =>
         HandleAsync(() => RunAsync(request, isOfLeader));
 
+    /// <summary>Carries out an action of this node, unless its reason has gone while it waited for its turn.</summary>
+    public Task ExecuteIfAsync(ExecuteRequest request, Func<bool> isWanted) =>
+        HandleAsync(async () => isWanted() ? await RunAsync(request, isOfLeader: false) : null);
+
     /// <summary>Stops or starts a claimed instance without a leader. Returns whether that was done.</summary>
     public Task<bool> RunKeepingClaimAsync(Order order, ulong term, Func<bool> isWanted) => HandleAsync(async () =>
     {

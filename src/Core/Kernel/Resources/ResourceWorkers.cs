@@ -47,6 +47,10 @@ internal sealed class ResourceWorkers(
     public Task<Node.V1.ExecuteResponse> ExecuteOwnAsync(ExecuteRequest request) => context.InvokeAsync(() =>
         Of(request.Resource).ExecuteAsync(new(request) { OperationId = $"{Guid.NewGuid():N}" }, isOfLeader: false));
 
+    /// <inheritdoc cref="ResourceWorker.ExecuteIfAsync"/>
+    public Task ExecuteOwnIfAsync(ExecuteRequest request, Func<bool> isWanted) => context.InvokeAsync(() =>
+        Of(request.Resource).ExecuteIfAsync(new(request) { OperationId = $"{Guid.NewGuid():N}" }, isWanted));
+
     public override void Watch(Triggers on)
     {
         _stopping = on.Lifetime;

@@ -311,6 +311,13 @@ internal sealed class ClusterFaults(ClusterWorld world)
             }
         }
 
+        // The cuts of all others leave a host alone too.
+        foreach (var alone in world.Hosts.Where(one => world.Hosts.All(other =>
+            other == one || !other.HasPower || world.Consensus.Network.IsCut(other.Id, one.Id))))
+        {
+            world.Harm.Troubled(alone);
+        }
+
         world.Events.Plan(lastsMs ?? 1000 + _random.Next(30_000), () =>
         {
             world.Tell(host.Name, "reaches the others again");
