@@ -66,6 +66,14 @@ public sealed class ClusterTests(ITestOutputHelper output)
         Assert.Equal(0, await SimulateAsync("--first", "2000627", "--seeds", "1"));
 
     [Fact]
+    public async Task Core_RestartsWhileItsStorageIsFenced_IsNotLetInAgain() =>
+        Assert.Equal(0, await SimulateAsync("--first", "2100507", "--seeds", "1"));
+
+    [Fact]
+    public async Task Node_WhoseFencingAnEarlierLeaderLeftUnfinished_IsUnfencedAfterIt() => Assert.Equal(
+        0, await SimulateAsync("--hazards", "StorageFencing,LostPidFiles", "--first", "2200014", "--seeds", "1"));
+
+    [Fact]
     public async Task Start_ThatWaitsForAPredecessorDuringARefresh_IsNoFaultOfThePlan() => Assert.Equal(0,
         await SimulateAsync(
             "--hazards", "Administration,Routine", "--hosts", "2", "--first", "941125", "--seeds", "1"));

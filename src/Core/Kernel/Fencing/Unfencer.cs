@@ -11,7 +11,8 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed partial class Unfencer(
     FenceDeviceDispatcher devices, LeaderToken leader, PeerTable peers, NodeIdentity self, EventRecorder events,
-    KernelContext context, TimeProvider time, ILogger<Unfencer> logger)
+    FencingCoordinator fencing, InFlightFencing inFlight, KernelContext context, TimeProvider time,
+    ILogger<Unfencer> logger)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(2);
 
@@ -23,7 +24,9 @@ internal sealed partial class Unfencer(
     {
         foreach (var (node, report) in snapshot.Reports)
         {
-            var isDue = !report.Left && !UnfencingPolicy.MustReboot(snapshot, node)
+            // Its "on" could land after the fencing's "off", and give the storage back to what still runs there.
+            var isBeingFenced = fencing.IsBeingFenced(node) || inFlight.MayHit(node);
+            var isDue = !report.Left && !isBeingFenced && !UnfencingPolicy.MustReboot(snapshot, node)
                 && UnfencingPolicy.Missing(snapshot, node).Any();
             if (isDue && (node == self.Node || peers.Find(node)?.Change.State == PeerState.Heard) && _busy.Add(node))
             {
