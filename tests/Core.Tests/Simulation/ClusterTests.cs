@@ -74,6 +74,10 @@ public sealed class ClusterTests(ITestOutputHelper output)
         0, await SimulateAsync("--hazards", "StorageFencing,LostPidFiles", "--first", "2200014", "--seeds", "1"));
 
     [Fact]
+    public async Task Daemon_LeftByAFailedStopAndThenUnmanaged_KeepsItsDependencies() => Assert.Equal(
+        0, await SimulateAsync("--hazards", "StorageFencing,LostPidFiles", "--first", "2200202", "--seeds", "1"));
+
+    [Fact]
     public async Task Start_ThatWaitsForAPredecessorDuringARefresh_IsNoFaultOfThePlan() => Assert.Equal(0,
         await SimulateAsync(
             "--hazards", "Administration,Routine", "--hosts", "2", "--first", "941125", "--seeds", "1"));

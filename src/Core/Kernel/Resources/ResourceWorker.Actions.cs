@@ -142,6 +142,11 @@ internal sealed partial class ResourceWorker
                 return End(stop, stopped);
             }
         }
+        else if (response.State == ResourceState.Failed)
+        {
+            // It is not managed, so no stop can settle what the driver doubts.
+            return End(probe, new(response) { Outcome = Outcome.Failed });
+        }
 
         var (last, found) = await runner.FindOtherAsync(probe) ?? (probe, response);
         return End(last, found, isAfterStop: needsStop);
