@@ -23,6 +23,7 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
 
     private const string OfMonitor = "OCF_RESKEY_CRM_meta_name=monitor\0";
 
+    private readonly uint _mark = ResourceMark.Of(resource);
     private readonly Lazy<List<HostProcess>> _orphans = new(ListOrphans);
 
     /// <summary>Finds the daemons of a resource, the most likely first.</summary>
@@ -70,8 +71,7 @@ internal sealed class DaemonSearch(string resource, IReadOnlyList<Period> others
         orphan => period.Contains(orphan.Key.Start) && !others.Any(other => other.Contains(orphan.Key.Start))
             && !IsOfAnother(orphan));
 
-    private bool IsOfAnother(HostProcess process) =>
-        ResourceMark.Of(process) is { } owner && owner != ResourceMark.Of(resource);
+    private bool IsOfAnother(HostProcess process) => ResourceMark.Of(process) is { } owner && owner != _mark;
 
     private static bool IsPidFile(KeyValuePair<string, string> parameter) =>
         parameter.Key.Contains("pid", StringComparison.OrdinalIgnoreCase) && parameter.Value.StartsWith('/');

@@ -5,8 +5,7 @@ namespace Microkernel.Linux;
 /// <summary>Keeps what a process has in memory, secrets among it, out of files and out of other processes.</summary>
 public static partial class ProcessHardening
 {
-    // <sys/resource.h>, <sys/prctl.h>.
-    private const int ResourceCore = 4;
+    // <sys/prctl.h>.
     private const int PrSetDumpable = 4;
 
     /// <summary>
@@ -21,22 +20,11 @@ public static partial class ProcessHardening
         // Both only take rights away, which the kernel never refuses.
         if (alsoChildren)
         {
-            var none = default(Limit);
-            _ = SetLimit(ResourceCore, in none);
+            _ = ResourceLimit.Set(ResourceLimit.ResourceCore, new(Soft: 0, Hard: 0));
         }
         _ = Control(PrSetDumpable, 0, 0, 0, 0);
     }
 
-    [LibraryImport("libc", EntryPoint = "setrlimit")]
-    private static partial int SetLimit(int resource, in Limit limit);
-
     [LibraryImport("libc", EntryPoint = "prctl")]
     private static partial int Control(int option, nuint argument2, nuint argument3, nuint argument4, nuint argument5);
-
-    [StructLayout(LayoutKind.Sequential)]
-    private readonly struct Limit
-    {
-        private readonly nuint _soft;
-        private readonly nuint _hard;
-    }
 }

@@ -1,15 +1,11 @@
-using System.Runtime.InteropServices;
-
 namespace Microkernel.Linux;
 
 /// <summary>
 /// A number that a program hands down to all its descendants, even those that clear their environment and leave its
 /// session. It is kept in the soft RLIMIT_LOCKS, which Linux inherits and has not enforced since 2.4 (getrlimit(2)).
 /// </summary>
-public static partial class ProcessTag
+public static class ProcessTag
 {
-    private const int ResourceLocks = 10;
-
     /// <summary>Tells a tag from a limit that somebody has set.</summary>
     private const ulong Base = 1UL << 40;
 
@@ -24,28 +20,19 @@ public static partial class ProcessTag
     /// <summary>Limits belong to the whole process, so the caller must start one child at a time.</summary>
     internal static int Spawn(uint? tag, Func<int> spawn)
     {
-        if (tag is null || GetLimit(ResourceLocks, out var own) != 0)
+        if (tag is null || ResourceLimit.Get(ResourceLimit.ResourceLocks, out var own) != 0)
         {
             return spawn();
         }
 
-        _ = SetLimit(ResourceLocks, own with { Soft = Base + tag.Value });
+        _ = ResourceLimit.Set(ResourceLimit.ResourceLocks, own with { Soft = Base + tag.Value });
         try
         {
             return spawn();
         }
         finally
         {
-            _ = SetLimit(ResourceLocks, own);
+            _ = ResourceLimit.Set(ResourceLimit.ResourceLocks, own);
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "getrlimit")]
-    private static partial int GetLimit(int resource, out Limit limit);
-
-    [LibraryImport("libc", EntryPoint = "setrlimit")]
-    private static partial int SetLimit(int resource, in Limit limit);
-
-    [StructLayout(LayoutKind.Sequential)]
-    private readonly record struct Limit(ulong Soft, ulong Hard);
 }
