@@ -16,7 +16,7 @@ internal sealed class Statements(World world)
         "stopped", "unmanaged", "migrates", "interleave", "ordered", "unique", "promotable", "notify", "promoted",
         "standby", "maintenance", "leaving", "witness", "fencing", "unprobed", "doubtful", "reloadable", "costly",
         "shut-out", "role-unknown", "claimed", "noncritical", "needs-no-fencing", "avoided", "fence-requested",
-        "last-resort", "unfenceable", "was-primary",
+        "last-resort", "unfenceable", "was-primary", "lost-role",
     ];
 
     public void Do(string[] words)
@@ -264,6 +264,7 @@ internal sealed class Statements(World world)
         FailureCount = Score(options.GetValueOrDefault("failures", "0")),
         MayBePromoted = options.ContainsKey("promoted"),
         YieldsRole = options.ContainsKey("was-primary"),
+        LostRole = options.ContainsKey("lost-role"),
         Doubtful = options.ContainsKey("doubtful"),
         Claimed = options.ContainsKey("claimed"),
         RoleUnknown = options.ContainsKey("role-unknown"),

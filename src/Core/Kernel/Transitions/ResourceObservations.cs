@@ -70,6 +70,7 @@ internal static class ResourceObservations
                 ? Claims.IncludesRole(record)
                 : record.Promoted,
             YieldsRole = FailedPrimaries.YieldsRole(snapshot, at, record, now),
+            LostRole = record.LostRole,
             RoleUnknown = ResourceOutcome.IsRoleUnknown(record),
             MigratedTo = Migrations.Ended(record),
             MigratingTo = record.MigratedTo.Length > 0 ? record.MigratedTo : null,

@@ -65,6 +65,7 @@ public static class PlanInputReader
         Unfit = seen.HasUnfit ? seen.Unfit : null,
         Doubtful = seen.Doubtful,
         YieldsRole = seen.YieldsRole,
+        LostRole = seen.LostRole,
         RoleUnknown = seen.RoleUnknown,
         MayBePromoted = seen.MayBePromoted,
         PromotionScore = seen.HasPromotionScore ? seen.PromotionScore : null,

@@ -80,6 +80,7 @@ public static class PlanInputs
             LastFailure = seen.LastFailure is { } failure ? Write(failure) : null,
             Doubtful = seen.Doubtful,
             YieldsRole = seen.YieldsRole,
+            LostRole = seen.LostRole,
             RoleUnknown = seen.RoleUnknown,
             MayBePromoted = seen.MayBePromoted,
             LeftAt = seen.LeftAt?.ToTimestamp(),

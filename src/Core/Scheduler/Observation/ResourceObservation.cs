@@ -44,6 +44,9 @@ public sealed record ResourceObservation
     /// <summary>Gets whether it has failed there while promoted, and a replica has kept running.</summary>
     public bool YieldsRole { get; init; }
 
+    /// <summary>Gets whether it has ended there while promoted. It needs no demotion, but its stop.</summary>
+    public bool LostRole { get; init; }
+
     /// <summary>Gets the promotion score that its agent reported there; null if there is none.</summary>
     public int? PromotionScore { get; init; }
 

@@ -92,6 +92,7 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         foreach (var sibling in change.Instance.Resource.Instances)
         {
             step.Obstacle ??= sibling.MayRunUnseen;
+            AwaitCrashedPrimary(step, sibling);
             if (sibling != change.Instance)
             {
                 step.AwaitProbes(changes[sibling.Index], NodeSet.All);
@@ -102,6 +103,21 @@ internal sealed class StepPreconditions(TargetPlacement target, InstanceChange[]
         AwaitSiblings(step, copy => copy.Demoted);
         AwaitSiblings(step, copy => copy.Stopped);
         AwaitSiblings(step, copy => copy.Started);
+    }
+
+    /// <summary>A sole primary that has ended by itself keeps its claim on the role until it is stopped.</summary>
+    private void AwaitCrashedPrimary(Step step, Instance sibling)
+    {
+        var copies = sibling.Resource.PromotedMax == 1 ? sibling.Active & sibling.RecordedOn : NodeSet.None;
+        foreach (var node in copies.Each().Where(node => sibling.On(node).LostRole))
+        {
+            step.Await(changes[sibling.Index].Find(node)?.Stopped, DependencyStrength.Safety);
+            if (sibling.Pinned.Has(node))
+            {
+                var cause = sibling.Frozen.At(_state.Nodes[node]) ?? sibling.Required.At(_state.Nodes[node]);
+                step.Obstacle ??= new Reason(ReasonKind.WaitsFor, sibling.Name) { Cause = cause };
+            }
+        }
     }
 
     /// <summary>The target of a migration can be probed only after its source is off.</summary>
