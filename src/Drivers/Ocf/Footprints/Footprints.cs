@@ -26,8 +26,10 @@ internal sealed class Footprints(ResourceNotes notes)
 
     /// <param name="operation">The action.</param>
     /// <param name="unit">The unit that the resource is, or that systemd runs its init script as.</param>
+    /// <param name="isScript">Whether the agent is a script, and not that unit.</param>
     /// <param name="act">Calls the agent.</param>
-    public Task<ResourceResult> RunAsync(ResourceOperation operation, SystemdUnit? unit, Func<Task<ResourceResult>> act)
+    public Task<ResourceResult> RunAsync(
+        ResourceOperation operation, SystemdUnit? unit, bool isScript, Func<Task<ResourceResult>> act)
     {
         var declared = HostHoldings.Of(operation);
         foreach (var name in (unit?.Names ?? []).Append(declared).OfType<string>())
@@ -36,7 +38,7 @@ internal sealed class Footprints(ResourceNotes notes)
         }
 
         // What a unit pulls in, such as an automount, is not its own, and systemd knows its processes.
-        var startsScript = operation.Action == ResourceAction.Start && operation.Agent.Split(':')[0] != "systemd";
+        var startsScript = operation.Action == ResourceAction.Start && isScript;
         return StopEvidence.RunAsync(
             operation, new Footprint(this, operation.Resource, declared, unit),
             startsScript ? () => StartAsync(operation.Resource, declared, act) : act);

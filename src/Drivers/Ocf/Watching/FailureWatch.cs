@@ -66,12 +66,13 @@ internal sealed partial class FailureWatch : IDisposable
             Forget(operation.Resource);
         }
 
-        var result = await _footprints.RunAsync(operation, unit ?? scriptUnit, () => operation.Action switch
+        Task<ResourceResult> LearnAsync() => operation.Action switch
         {
             ResourceAction.Stop or ResourceAction.MigrateTo => act(),
             ResourceAction.Monitor => MonitorAsync(operation, () => LookAsync(operation, act, unit, start), unit),
             _ => ChangeAsync(operation, act),
-        });
+        };
+        var result = await _footprints.RunAsync(operation, unit ?? scriptUnit, isScript: unit is null, LearnAsync);
         if (unit is not null && result is { State: ResourceState.Stopped, Outcome: Outcome.Ok or Outcome.NotRunning })
         {
             var resource = await WatchStoppedAsync(operation.Resource, unit);
