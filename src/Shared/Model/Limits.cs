@@ -9,7 +9,7 @@ namespace Microkernel;
 /// audit trail records changed objects in full as long as they fit into the same transaction, and otherwise only their
 /// names. All keys with their history may take as much memory as the setting <c>store-quota</c> allows. The objects
 /// may take a quarter of that. The audit trail, the events, the incidents and the fencing history keep at most a
-/// sixteenth each, and drop their oldest records.
+/// sixteenth each, and drop their oldest records. What is recorded about an object is deleted a minute after it.
 /// </remarks>
 public static class Limits
 {
@@ -90,6 +90,18 @@ public static class Limits
 
     /// <summary>Bytes of the path of a File.</summary>
     public const int PathBytes = KiB;
+
+    /// <summary>
+    /// Bytes of the attributes that one driver and its agents set on one node, with 128 more for each. Further ones are
+    /// logged and dropped. Promotion scores and the other reports about declared resources do not count.
+    /// </summary>
+    public const int AttributesBytes = MiB;
+
+    /// <summary>Certificates of people and programs that have not expired, revoked ones included.</summary>
+    public const int Certificates = 100_000;
+
+    /// <summary>Restarts that were requested and have not ended.</summary>
+    public const int Restarts = 20_000;
 
     /// <summary>Bytes of a file that is imported or simulated.</summary>
     public const int ImportBytes = 32 * MiB;

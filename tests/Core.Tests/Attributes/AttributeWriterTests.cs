@@ -47,6 +47,30 @@ public sealed class AttributeWriterTests
         }
     }
 
+    [Fact]
+    public async Task Flood_OfOneDriver_IsCutOffAndLeavesRoomForOthers()
+    {
+        await using var state = await TestState.StartAsync();
+        var attributes = new AttributeWriter(
+            state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
+            new StateWriter(state.Store, state.Tracker), state.Self, NullLogger<AttributeWriter>.Instance);
+        var tenth = new string('x', Limits.AttributesBytes / 10);
+
+        for (var number = 0; number < 12; number++)
+        {
+            attributes.Take("ocf", [new() { Name = $"backup-{number}", Value = tenth }]);
+            await attributes.FlushAsync(Cancellation);
+        }
+
+        attributes.Take("ocf", [new() { Name = "backup-0", Value = "done" }]);
+        attributes.Take("drbd", [new() { Name = "disk", Value = tenth }]);
+        await attributes.FlushAsync(Cancellation);
+
+        var stored = state.Tracker.Current.Attributes;
+        Assert.Equal(9, stored.Values.Count(record => record.Driver == "ocf"));
+        Assert.Equal(("done", tenth), (stored[new("a", "backup-0")].Value, stored[new("a", "disk")].Value));
+    }
+
     public class SlowStore : DispatchProxy
     {
         public IKeyValueStore? Store { get; set; }

@@ -198,6 +198,7 @@ internal sealed class NodeRemoval(
         changes.Add(Tables.FenceResults.Delete(node));
         changes.Add(Tables.FenceTargets.DeleteAllOf(node));
         changes.Add(Tables.FencingWorked.Delete(node));
+        changes.Add(Tables.Grants.Delete(node));
         changes.Add(ApiTables.Trust.Delete(node));
         changes.Add(Tables.Resources.DeleteAllOf(node));
         changes.Add(Tables.NotRunning.Delete(node));

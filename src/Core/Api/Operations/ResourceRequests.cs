@@ -92,6 +92,12 @@ internal sealed class ResourceRequests(
     {
         var restarts = request.Resources.Distinct().ToDictionary(
             name => Tables.RestartKey(name, snapshot.Revision), name => RestartOf(snapshot, name));
+        if (snapshot.Restarts.Count + restarts.Count > Limits.Restarts)
+        {
+            throw CallErrors.Precondition(
+                $"{snapshot.Restarts.Count} restarts are pending, and {Limits.Restarts} may be: wait, or cancel some");
+        }
+
         var outlook = await OutlookAsync(snapshot with { Restarts = snapshot.Restarts.SetItems(restarts) });
         if (restarts.Values.SelectMany(restart => restart.Copies).Select(copy => AgainstRestart(outlook, copy))
             .OfType<string>().FirstOrDefault() is { } obstacle)

@@ -202,6 +202,12 @@ internal sealed class CertificateIssuer(
         Role role, string name, string selector, PublicKey key, TimeSpan lifetime, CancellationToken ct,
         IEnumerable<string>? hosts = null)
     {
+        if (role != Role.Node && tracker.Current.Issued.Count >= Limits.Certificates)
+        {
+            throw CallErrors.Precondition(
+                $"{Limits.Certificates} certificates are valid at this time: use a token until some have expired");
+        }
+
         var (certificate, record) = authority.Issue(role, name, key, hosts ?? [], lifetime, selector: selector);
         using (certificate)
         {

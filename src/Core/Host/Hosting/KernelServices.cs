@@ -54,6 +54,7 @@ internal static class KernelServices
         services.AddLeaderController<HeldNodeMonitor>();
         services.AddLeaderController<PowerRestorer>();
         services.AddLeaderController<LeaderHousekeeping>();
+        services.AddLeaderController<LeftoverCollector>();
         services.AddLeaderController<GroupMemberEvictor>();
         services.AddLeaderController<LeaderController>();
 

@@ -55,6 +55,7 @@ internal sealed partial class AttributeWriter(
     {
         using var turn = await _writing.EnterAsync(ct);
         _late.TakeReplaced(tracker.Current).ForEach(replaced => _unwritten.TryAdd(replaced.At, replaced.Update));
+        DropWhatHasNoRoom();
         var updates = _unwritten.ToList();
         var streamed = _changes.Streamed;
         var writes = updates.Select(pair => (pair.Key, pair.Value, Op: WriteOf(tracker.Current, pair.Key, pair.Value)))
@@ -95,6 +96,19 @@ internal sealed partial class AttributeWriter(
         return _late.HaveArrived(tracker.Current) ? TimeSpan.Zero : null;
     }
 
+    /// <summary>The results of all operations wait for a flush, so it must not fail for one agent's sake.</summary>
+    private void DropWhatHasNoRoom()
+    {
+        var room = new AttributeRoom(tracker.Current);
+        var dropped = _unwritten.Where(one => !room.TryTake(one.Key, one.Value.Driver, one.Value.Change.Value))
+            .ToList();
+        dropped.ForEach(one => _unwritten.Remove(one.Key));
+        if (dropped is [var (at, update), ..])
+        {
+            LogNoRoom(logger, dropped.Count, at.Name, at.Node, update.Driver);
+        }
+    }
+
     /// <summary>What a restarted driver leaves out of its snapshot is not gone: only an empty value deletes.</summary>
     private void OnStateReceived(DriverConnection driver, WatchStateResponse message)
     {
@@ -129,4 +143,10 @@ internal sealed partial class AttributeWriter(
         "Driver {Driver} may not set the attribute {Name} of {Node}: it belongs to driver {Owner}",
         EventName = "AttributeNotItsOwn")]
     private static partial void LogNotItsOwn(ILogger logger, string driver, string name, string node, string owner);
+
+    [LoggerMessage(1332, LogLevel.Error,
+        "{Count} attributes are not stored, such as {Name} of {Node}, because driver {Driver} has reached the limit "
+        + "for attributes: find the agent that sets so many or such long ones",
+        EventName = "AttributesTooLarge")]
+    private static partial void LogNoRoom(ILogger logger, int count, string name, string node, string driver);
 }

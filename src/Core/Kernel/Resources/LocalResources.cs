@@ -113,7 +113,8 @@ internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer,
         return new Status(StatusCode.Unavailable, "its claims or the configuration keep changing");
 
         Transaction IfStillWanted() => new Transaction().If(Tables.Leader.AtRevision(action.LeaderRevision))
-            .If(Tables.Renames.NotAfter(InstanceNames.ResourceOf(action.Resource), action.Revision));
+            .If(Tables.Renames.NotAfter(InstanceNames.ResourceOf(action.Resource), action.Revision))
+            .If(Tables.Renames.NotAfter(Tables.AnyRename, action.Revision));
     }
 
     /// <summary>Writes a record, with others that wait. Returns the revision from which it is visible.</summary>

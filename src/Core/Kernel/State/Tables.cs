@@ -8,6 +8,9 @@ namespace Microkernel.Kernel.State;
 /// <summary>What the kernel keeps in the store. Released versions read the same keys and records.</summary>
 internal static class Tables
 {
+    /// <summary>The row of <see cref="Renames"/> that stands for all that were deleted.</summary>
+    public const string AnyRename = "*";
+
     /// <summary>What nodes recorded of resources, by the names that agents know them by.</summary>
     public static readonly Table<ResourceOnNode, ResourceRecord> Resources =
         new("resources/", NodeAndResource, ResourceRecord.Parser) { CustomApply = ClusterSnapshot.WithResource };
@@ -52,7 +55,7 @@ internal static class Tables
     public static readonly Table<ResourceOnNode, Empty> Refreshes = new("refreshes/", NodeAndResource, Empty.Parser);
 
     /// <summary>A row's revision says when that name of a resource last changed its meaning.</summary>
-    public static readonly Table<string, Empty> Renames = new("renames/", Name, Empty.Parser) { IsInSnapshot = false };
+    public static readonly Table<string, Empty> Renames = new("renames/", Name, Empty.Parser);
 
     /// <summary>Replaced Files that something active was started with, by digest.</summary>
     public static readonly Table<string, V1.FileSpec> EarlierFiles = new("earlier-files/", Name, V1.FileSpec.Parser);

@@ -110,7 +110,7 @@ internal static class Renames
         Expect(IsRefused(() => Rename(stage, "web", "site")));
     }
 
-    private static void Rename(Stage stage, string from, string to) => stage.Script.Ask(
+    internal static void Rename(Stage stage, string from, string to) => stage.Script.Ask(
         stage["n2"], core => core.Get<ResourceRenamer>()
             .RenameAsync(new() { Name = from, NewName = to }, audit: null, core.Process.Ended), $"renames {from}");
 }
