@@ -1,8 +1,8 @@
 /*
  * Two healthy hosts without an arbiter, whose BMCs are slow and can be out of reach together with the rings.
  * Host 0 serves, and has the first turn unless host 1 is idle. A leader may have learned of a change of that, and its
- * follower not. There is one outage, of any length. The BMCs may return before the rings, unless only the host with the
- * first turn had lost them: it could then begin its turn while the other's request is on its way.
+ * follower not. There is one outage, of any length. Each host may regain its BMC at any time before the rings return,
+ * or lose it for a while just as it sends a request.
  * The ports of a restarted switch return one by one. Each host sees any evidence, independently of the other: whether ARP
  * is answered, whether a handshake passes, and whether it reaches its own BMC. Instead of an outage, the hosts may freeze
  * twice in all. While the rings are cut, each host may also lose time with a request that fails, before it makes the next.
@@ -10,6 +10,7 @@
  */
 #define GRACE 2
 #define ACTS_MAX 7  /* a BMC acts up to so long after it has accepted a request */
+#define SENDS_MAX 1 /* an agent repeats its request for so long */
 #define HEARD_MAX 1 /* a host hears the other up to so long after the rings have returned */
 
 #ifdef NO_LAST_LOOK
@@ -21,7 +22,7 @@
 #ifdef WAIT_IGNORES_DEVICE
 #define LOSERS_WAIT 1
 #else
-#define LOSERS_WAIT (ACTS_MAX + 1)
+#define LOSERS_WAIT (SENDS_MAX + ACTS_MAX + 1)
 #endif
 
 #define ROUND (2 * LOSERS_WAIT)
@@ -69,12 +70,16 @@
 #endif
 
 #define late_turn (has_first_turn -> 2 * ROUND : ROUND + LOSERS_WAIT)
-#define turn ((is_late -> late_turn : usual_turn) + was_out[me] * OUTAGE_WAIT)
+#define turn (is_late -> late_turn : usual_turn)
+#define least_wait (was_out[me] -> OUTAGE_WAIT : (lost[me] <= turn -> turn - lost[me] : 0))
+#define own_turn (least_wait + (4 * ROUND + turn - tick[me] - least_wait) % ROUND)
 
-#ifdef MISSED_TURN_IGNORED
-#define next_turn turn
+#if defined MISSED_TURN_IGNORED
+#define next_turn (was_out[me] -> own_turn : turn)
+#elif defined COUNTS_FROM_RETURN
+#define next_turn (was_out[me] -> OUTAGE_WAIT + turn : own_turn)
 #else
-#define next_turn (lost[me] <= turn -> turn - lost[me] : (ROUND - (lost[me] - turn) % ROUND) % ROUND)
+#define next_turn own_turn
 #endif
 
 mtype = { member, suspecting, asking, waiting, sending, verifying, alone };
@@ -83,8 +88,9 @@ mtype phase[2] = member;
 byte timer[2], lands[2], deaf[2];
 bool on[2] = true, reaches[2] = true, serves[2];
 bool rings = true, outage_over, shared_switch, needless;
-bool arp_passes[2], handshake_passes[2], reaches_own[2], sees_idle[2], unshared[2], was_out[2], frozen[2], levels_fail;
-byte thawed[2], freezes, last_port, lost[2];
+bool arp_passes[2], handshake_passes[2], reaches_own[2], sees_idle[2], unshared[2], was_out[2], frozen[2];
+bool levels_fail, may_slip;
+byte thawed[2], freezes, last_port, lost[2], tick[2];
 
 inline step(me) {
     if
@@ -98,9 +104,10 @@ inline step(me) {
         fi;
         if
 #ifndef DECISION_NEVER_EXPIRES
-        :: deaf[me] == 0 -> phase[me] = member; timer[me] = 0
+        :: deaf[me] == 0 -> phase[me] = member; timer[me] = 0; tick[me] = 0
 #endif
         :: else ->
+            tick[me] = (phase[me] == asking || phase[me] == waiting || phase[me] == sending -> (tick[me] + 1) % ROUND : 0);
             if
             :: timer[me] > 0 -> timer[me]--
             :: else
@@ -122,7 +129,12 @@ inline step(me) {
             :: else -> was_out[me] = was_out[me] || phase[me] == asking
             fi;
             if
-            :: phase[me] == waiting && (timer[me] == 0 || (reaches[me] && !on[1 - me])) -> phase[me] = sending
+            :: phase[me] == waiting && (timer[me] == 0 || (reaches[me] && !on[1 - me])) ->
+                phase[me] = sending; timer[me] = SENDS_MAX;
+                if
+                :: may_slip -> may_slip = false; reaches[me] = false
+                :: skip
+                fi
             :: else
             fi;
             if
@@ -133,6 +145,9 @@ inline step(me) {
                 :: lands[1 - me] = 1
                 :: lands[1 - me] = ACTS_MAX
                 fi
+#ifndef AGENT_OUTLIVES_TURN
+            :: phase[me] == sending && !reaches[me] && timer[me] == 0 -> phase[me] = asking; lost[me] = 2 * ROUND
+#endif
             :: phase[me] == verifying && reaches[me] && !on[1 - me] -> phase[me] = alone; serves[me] = true
             :: else
             fi
@@ -176,6 +191,7 @@ init {
         :: sees_idle[0] = !sees_idle[0]; unshared[0] = true
         :: sees_idle[1] = !sees_idle[1]; unshared[1] = true
         :: levels_fail = true
+        :: may_slip = true
         :: rings = true; freezes = 2
         :: reaches[0] = false
         :: reaches[1] = false
@@ -194,8 +210,10 @@ init {
         :: freeze_or_thaw(0)
         :: freeze_or_thaw(1)
         :: !frozen[0] && !frozen[1] ->
-            rings = true; reaches[0] = true; reaches[1] = true; outage_over = true; freezes = 0; last_port = 0
-        :: !shared_switch && !reaches[1] -> reaches[0] = true; reaches[1] = true
+            rings = true; reaches[0] = true; reaches[1] = true; outage_over = true; freezes = 0; last_port = 0;
+            may_slip = false
+        :: !shared_switch && !reaches[0] -> reaches[0] = true
+        :: !shared_switch && !reaches[1] -> reaches[1] = true
         fi;
         land(0); land(1); step(0); step(1)
     }

@@ -5,7 +5,7 @@ namespace Microkernel.Core.Tests.Fencing;
 public sealed class FenceTurnsTests
 {
     private static readonly FenceTurns Second =
-        new(Seconds(23), Seconds(46), Slack: Seconds(2), IsIdle: false, OthersEnd: Seconds(46));
+        new(Seconds(23), Seconds(46), Slack: Seconds(2), Sending: Seconds(10), IsIdle: false, OthersEnd: Seconds(46));
 
     [Theory]
     [InlineData(0, 23)]
@@ -15,11 +15,15 @@ public sealed class FenceTurnsTests
     [InlineData(46, 23)]
     [InlineData(72, 43)]
     public void Wait_AfterAnyTime_EndsAtTheBeginningOfAnOwnTurn(int elapsed, int wait) =>
-        Assert.Equal(Seconds(wait), Second.WaitFor(Second.Usual, Seconds(elapsed)));
+        Assert.Equal(Seconds(wait), Second.Next(Second.Usual, Seconds(elapsed)).Wait);
 
     [Fact]
     public void Wait_OfANodeThatBeginsLate_SkipsToItsOwnTurnAfterTheOthers() =>
-        Assert.Equal(Seconds(69), Second.WaitFor(Second.OthersEnd, TimeSpan.Zero));
+        Assert.Equal(Seconds(69), Second.Next(Second.OthersEnd, TimeSpan.Zero).Wait);
+
+    [Fact]
+    public void Agents_ThatBeginLate_EndWhenPunctualOnesWould() =>
+        Assert.Equal(Seconds(8), Second.Next(Second.Usual, Seconds(25)).UntilAgentsEnd);
 
     private static TimeSpan Seconds(int count) => TimeSpan.FromSeconds(count);
 }

@@ -139,6 +139,8 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("TwoNodes")]
     [InlineData("Arbiters")]
     [InlineData("Boards")]
+    [InlineData("Turns.")]
+    [InlineData("Leftovers")]
     [InlineData("WaysBack")]
     [InlineData("Pauses")]
     [InlineData("DeviceChecks")]

@@ -77,8 +77,9 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
 
     private TimeSpan ForTurn(RivalSign sign, TimeSpan elapsed) => !TakesTurns
         ? TimeSpan.Zero
-        : FenceRace.LastLook(snapshot) + TakeoverPolicy.Wait(
-            new(new(), survivor!, new(snapshot, lost), Apart: TimeSpan.Zero), sign, Reach, elapsed);
+        : FenceRace.LastLook(snapshot) + TakeoverPolicy.NextTurn(
+            new(new(), survivor!, new(snapshot, lost), Apart: TimeSpan.Zero),
+            new(sign, Reach, elapsed, Missed: TimeSpan.Zero)).Wait;
 
     private TimeSpan? ForWatchdog()
     {

@@ -82,6 +82,8 @@ internal static class CoreServices
         services.AddSingleton<IHostProbe, HostProbe>();
         services.AddSingleton<IClaimFolder>(
             new ClaimFolder(Path.Join(Path.GetDirectoryName(options.Socket), "claims", self.Node)));
+        services.AddSingleton<IQuorumNote>(
+            new QuorumNote(Path.Join(Path.GetDirectoryName(options.Socket), $"{self.Node}.quorum")));
         services.AddSingleton(provider => new TermGuard(() => provider.GetRequiredService<IQuorum>().Term));
         services.AddSingleton<IDriverSockets>(_ => new DriverDirectory(options.DriverDirectory, time));
         services.AddSingleton(new SelfFenceNote(Path.Combine(options.DataDirectory, DataNames.SelfFencing), time));

@@ -48,7 +48,7 @@ internal sealed class FenceDeviceClient(
     /// <exception cref="RpcException">As of <see cref="UseAsync"/>.</exception>
     public async Task<FenceStepResult> TakeAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, string operationId, FencingToken token,
-        CancellationToken ct, bool expires = false)
+        CancellationToken ct, bool expires = false, TimeSpan? until = null)
     {
         // A leader of an earlier version does not skip such a step before it asks this node.
         if (MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
@@ -58,7 +58,8 @@ internal sealed class FenceDeviceClient(
             return new FenceStepResult(false, $"not used: {wrong.Reason}", Advisory: false);
         }
 
-        var answer = await UseAsync(snapshot, target, step, FenceAction.Off, operationId, token, ct, expires: expires);
+        var answer = await UseAsync(
+            snapshot, target, step, FenceAction.Off, operationId, token, ct, expires: expires, until: until);
         var own = answer is { Succeeded: true, WasUnregistered: true }
             ? UnfencingPolicy.StepsOf(snapshot, self.Node).FirstOrDefault(of => of.Device == step.Device)
             : null;
@@ -120,15 +121,17 @@ internal sealed class FenceDeviceClient(
     public async Task<FenceResponse> UseAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
         FencingToken? token, CancellationToken ct, TimeSpan? limit = null, bool expires = false,
-        bool skipsQueue = false)
+        bool skipsQueue = false, TimeSpan? until = null)
     {
         using var session = await Sessions.ClaimAsync(DeviceAddress.Of(snapshot, target, step));
-        return await RunAsync(snapshot, target, step, action, operationId, token, limit, expires, ct, skipsQueue);
+        return await RunAsync(
+            snapshot, target, step, action, operationId, token, limit, expires, ct, skipsQueue, until);
     }
 
     private async Task<FenceResponse> RunAsync(
         ClusterSnapshot snapshot, string target, FencingStep step, FenceAction action, string operationId,
-        FencingToken? token, TimeSpan? limit, bool expires, CancellationToken ct, bool skipsQueue = false)
+        FencingToken? token, TimeSpan? limit, bool expires, CancellationToken ct, bool skipsQueue = false,
+        TimeSpan? until = null)
     {
         using var lease = await drivers.UseAsync(
             registry => registry.Active(Capability.Fencing), "device " + step.Device, ct)
@@ -141,8 +144,12 @@ internal sealed class FenceDeviceClient(
 
         var device = snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice
             ?? throw new RpcException(new Status(StatusCode.NotFound, $"fence device {step.Device} is not declared"));
-        var declared = FencingTimeouts.Of(snapshot, step).Timeout;
-        var timeout = limit < declared ? limit.Value : declared;
+        var timeout = new[] { FencingTimeouts.Of(snapshot, step).Timeout, limit, until - time.Uptime() }.Min()!.Value;
+        if (timeout <= TimeSpan.Zero)
+        {
+            throw new RpcException(new Status(StatusCode.DeadlineExceeded, "not used: this node's turn is over"));
+        }
+
         var request = new FenceRequest
         {
             OperationId = operationId,

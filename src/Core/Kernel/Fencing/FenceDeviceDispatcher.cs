@@ -18,7 +18,7 @@ internal sealed class FenceDeviceDispatcher(
     /// <remarks>Unless the caller names a node, the agent runs on this one or, without a driver, on another.</remarks>
     public async Task<FenceShot> RunAsync(
         ClusterSnapshot snapshot, string target, Object level, int index, bool powerOn, LeaderToken leader,
-        CancellationToken ct, string? by = null, bool expires = false)
+        CancellationToken ct, string? by = null, bool expires = false, TimeSpan? until = null)
     {
         var step = level.FencingLevel.Devices[index];
         var isWatchdog = WatchdogFence.IsDevice(snapshot, step.Device);
@@ -42,7 +42,7 @@ internal sealed class FenceDeviceDispatcher(
         {
             response = isWatchdog
                 ? await watchdog.WaitAsync(target, step.Device, powerOn, leader, ct)
-                : await SendAsync(snapshot, by, step, request, ct);
+                : await SendAsync(snapshot, by, step, request, until, ct);
         }
         catch (RpcException e) when (!ct.IsCancellationRequested)
         {
@@ -62,9 +62,9 @@ internal sealed class FenceDeviceDispatcher(
         };
     }
 
-    /// <summary>Runs a request through this node's fencing driver.</summary>
+    /// <summary>Runs a request through this node's fencing driver; an "off" at most until an uptime.</summary>
     public async Task<ShootResponse> ExecuteAsync(
-        ClusterSnapshot snapshot, FencingStep step, ShootRequest request, CancellationToken ct)
+        ClusterSnapshot snapshot, FencingStep step, ShootRequest request, CancellationToken ct, TimeSpan? until = null)
     {
         var token = new FencingToken { Term = request.Term, Step = request.Step };
         if (!request.PowerOn)
@@ -75,7 +75,7 @@ internal sealed class FenceDeviceDispatcher(
             }
 
             return ResponseOf(await deviceClient.TakeAsync(
-                snapshot, request.Target, step, request.OperationId, token, ct, request.EndsWithCall));
+                snapshot, request.Target, step, request.OperationId, token, ct, request.EndsWithCall, until));
         }
 
         var answer = await deviceClient.UseAsync(
@@ -89,13 +89,14 @@ internal sealed class FenceDeviceDispatcher(
     }
 
     private async Task<ShootResponse> SendAsync(
-        ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, CancellationToken ct)
+        ClusterSnapshot snapshot, string? by, FencingStep step, ShootRequest request, TimeSpan? until,
+        CancellationToken ct)
     {
         using var session = await deviceClient.Sessions.ClaimAsync(DeviceAddress.Of(snapshot, request.Target, step));
         var timeout = FencingTimeouts.Of(snapshot, step).Timeout + FencingTimeouts.AnswerMargin
             + FencingTimeouts.RelayMargin;
         return by is null ? new ShootResponse { Reason = "no node with a fencing driver is online" }
-            : by == self.Node ? await ExecuteAsync(snapshot, step, request, ct)
+            : by == self.Node ? await ExecuteAsync(snapshot, step, request, ct, until)
             : await nodes.For(by).ShootAsync(request, deadline: time.DeadlineAfter(timeout), cancellationToken: ct);
     }
 

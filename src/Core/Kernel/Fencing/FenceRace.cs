@@ -13,14 +13,20 @@ internal static class FenceRace
     /// <summary>How often a device that did not answer is asked again.</summary>
     public static readonly TimeSpan AskInterval = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long any device may take to act. One that was quick in a test can be slow in a fault.</summary>
-    private static readonly TimeSpan SlowDevice = TimeSpan.FromSeconds(20);
+    /// <summary>How far apart the ports of a switch may return, with link negotiation and a spanning tree.</summary>
+    private static readonly TimeSpan PortSpread = TimeSpan.FromMinutes(1);
+
+    /// <summary>How far apart two nodes may notice that their devices have returned.</summary>
+    private static readonly TimeSpan NoticeSpread = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long any device may take to accept. One that was quick in a test can be slow in a fault.</summary>
+    private static readonly TimeSpan SlowToAccept = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long any device may then take to act.</summary>
+    private static readonly TimeSpan SlowToAct = TimeSpan.FromSeconds(20);
 
     /// <summary>How much later than the other a node may begin to count.</summary>
     private static readonly TimeSpan Skew = TimeSpan.FromSeconds(1);
-
-    /// <summary>How far apart the ports of a switch may return, with link negotiation and a spanning tree.</summary>
-    private static readonly TimeSpan PortSpread = TimeSpan.FromMinutes(1);
 
     /// <summary>A level that takes longer than this to answer was out of reach.</summary>
     public static TimeSpan LongestAnswer(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
@@ -30,8 +36,9 @@ internal static class FenceRace
     public static TimeSpan PromptAnswer(ClusterSnapshot snapshot, V1.FencingLevelSpec level) =>
         TimeSpan.FromSeconds(3) + (3 * level.Devices.Max(step => LastAnswer(snapshot, step)));
 
-    /// <summary>What a node adds after that. It covers a whole round of one that has reached its device.</summary>
-    public static TimeSpan OutageWait(FenceTurns turns) => Waits.Longest(PortSpread, turns.Round);
+    /// <summary>How long a node sends nothing after a device's outage. The loser lets the winner go first.</summary>
+    public static TimeSpan OutageWait(ClusterSnapshot snapshot, string self, string other) =>
+        PortSpread + (Yields(snapshot, self, other) ? TimeToLand(snapshot, self) + NoticeSpread : TimeSpan.Zero);
 
     /// <summary>
     /// How long after a device has answered the other node must have been heard, if a network has just returned. Linux
@@ -61,20 +68,28 @@ internal static class FenceRace
     /// How long after accepting a request a node's devices must have switched it off. One that has never been measured
     /// may need its whole timeout.
     /// </summary>
-    public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node)
+    public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node) =>
+        Waits.Longest(UntestedTimeouts(snapshot, node), TimeAfterAgents(snapshot, node));
+
+    /// <summary>
+    /// How long after the beginning of a turn its agents against a node are ended. An agent repeats its request until
+    /// the device can be reached, so only its end bounds when the request is accepted.
+    /// </summary>
+    public static TimeSpan TimeToSend(ClusterSnapshot snapshot, string node)
     {
-        var measured = FenceTrust.LastWorked(snapshot, node)?.Targets ?? [];
-        bool IsUntested(V1.FencingStep step) => !WatchdogFence.IsDevice(snapshot, step.Device)
-            && !measured.Contains(FenceTrust.KeyOf(snapshot, node, step));
-        return snapshot.FencingLevelsOf(node)
-            .Select(level => level.FencingLevel.Devices.Where(IsUntested)
-                .Aggregate(TimeSpan.Zero, (sum, step) => sum + FencingTimeouts.Of(snapshot, step).Timeout))
-            .Append(FenceTrust.SlowestFencing(snapshot, node) * 1.25).Append(SlowDevice).Max();
+        var untested = UntestedTimeouts(snapshot, node) - TimeAfterAgents(snapshot, node);
+        var needed = Slack(snapshot, node) + Waits.Longest(Measured(snapshot, node), untested);
+        var least = SlowToAccept + (3 * TimeToAnswer(snapshot, node));
+        return Waits.Longest(needed, least) + DelaysWithinTurn(snapshot, node);
     }
+
+    /// <summary>How long a turn lasts after its agents have ended.</summary>
+    public static TimeSpan TimeAfterAgents(ClusterSnapshot snapshot, string node) =>
+        Waits.Longest(SlowToAct, Measured(snapshot, node));
 
     /// <summary>How long after the beginning of the other's turn its request must have switched a node off.</summary>
     public static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node) =>
-        Skew + Slack(snapshot, node) + TimeToAct(snapshot, node) + DelaysWithinTurn(snapshot, node);
+        Skew + TimeToSend(snapshot, node) + TimeAfterAgents(snapshot, node);
 
     /// <summary>How much later than the other a node fences by the declared delays.</summary>
     public static TimeSpan Handicap(ClusterSnapshot snapshot, string self, string other) =>
@@ -83,6 +98,21 @@ internal static class FenceRace
     /// <summary>How long a node is told to wait before it fences the other. Its turns include that.</summary>
     public static TimeSpan Declared(ClusterSnapshot snapshot, string by, string target) =>
         PriorityFencing.Of(snapshot, by, target) + FirstDelay(snapshot, target);
+
+    private static TimeSpan Measured(ClusterSnapshot snapshot, string node) =>
+        FenceTrust.SlowestFencing(snapshot, node) * 1.25;
+
+    /// <summary>The timeouts of the devices that have never switched a node off, in the level that has most.</summary>
+    private static TimeSpan UntestedTimeouts(ClusterSnapshot snapshot, string node)
+    {
+        var measured = FenceTrust.LastWorked(snapshot, node)?.Targets ?? [];
+        bool IsUntested(V1.FencingStep step) => !WatchdogFence.IsDevice(snapshot, step.Device)
+            && !measured.Contains(FenceTrust.KeyOf(snapshot, node, step));
+        return snapshot.FencingLevelsOf(node)
+            .Select(level => level.FencingLevel.Devices.Where(IsUntested)
+                .Aggregate(TimeSpan.Zero, (sum, step) => sum + FencingTimeouts.Of(snapshot, step).Timeout))
+            .DefaultIfEmpty().Max();
+    }
 
     private static TimeSpan FirstDelay(ClusterSnapshot snapshot, string node) =>
         FencingLevels.StepsOf(snapshot, node).FirstOrDefault() is { } step

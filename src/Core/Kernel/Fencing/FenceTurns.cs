@@ -12,9 +12,11 @@ namespace Microkernel.Kernel.Fencing;
 /// <param name="First">Its first turn.</param>
 /// <param name="Round">The time from one of its turns to the next.</param>
 /// <param name="Slack">For how long after its beginning a turn may still be used.</param>
+/// <param name="Sending">How long after its beginning the agents of a turn are ended.</param>
 /// <param name="IsIdle">Whether it has the first turn only because it is idle, and needs a reason to use it.</param>
 /// <param name="OthersEnd">When the other has had a turn that it would use, whatever it counts from.</param>
-internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, TimeSpan Slack, bool IsIdle, TimeSpan OthersEnd)
+internal sealed record FenceTurns(
+    TimeSpan First, TimeSpan Round, TimeSpan Slack, TimeSpan Sending, bool IsIdle, TimeSpan OthersEnd)
 {
     /// <summary>The turn of a node that has found nothing out about the other.</summary>
     public TimeSpan Usual => IsIdle ? First + Round : First;
@@ -27,9 +29,10 @@ internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, TimeSpan Slack
         var round = turn + Waits.Longest(turn, handicap.Duration());
         var declared = FenceRace.Declared(snapshot, self, other);
         var slack = FenceRace.Slack(snapshot, other);
+        var sending = FenceRace.TimeToSend(snapshot, other);
         if (!snapshot.FencingLevelsOf(self).Any())
         {
-            return new(declared, round, slack, IsIdle: false, OthersEnd: TimeSpan.Zero);
+            return new(declared, round, slack, sending, IsIdle: false, OthersEnd: TimeSpan.Zero);
         }
 
         var isIdle = GoesAheadAsIdle(snapshot, self, other);
@@ -38,14 +41,15 @@ internal sealed record FenceTurns(TimeSpan First, TimeSpan Round, TimeSpan Slack
             : FenceRace.Yields(snapshot, self, other) ? declared + Waits.Longest(exposure - handicap, TimeSpan.Zero)
             : declared;
         var start = declared - Waits.Longest(handicap, TimeSpan.Zero);
-        return new(first, round, slack, isIdle, OthersEnd: start + round + exposure);
+        return new(first, round, slack, sending, isIdle, OthersEnd: start + round + exposure);
     }
 
-    /// <summary>How long the node still waits for the first of its turns that begins no earlier than a time.</summary>
-    public TimeSpan WaitFor(TimeSpan earliest, TimeSpan elapsed)
+    /// <summary>The first of its turns that begins no earlier than a time, and that it can still use.</summary>
+    public Turn Next(TimeSpan earliest, TimeSpan elapsed)
     {
         var skipped = Math.Max(0, Math.Ceiling((Waits.Longest(earliest, elapsed - Slack) - First) / Round));
-        return Waits.Longest(First + (skipped * Round) - elapsed, TimeSpan.Zero);
+        var untilBeginning = First + (skipped * Round) - elapsed;
+        return new(Waits.Longest(untilBeginning, TimeSpan.Zero), UntilAgentsEnd: untilBeginning + Sending);
     }
 
     private static bool GoesAheadAsIdle(ClusterSnapshot snapshot, string node, string other) =>

@@ -1,5 +1,6 @@
 using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -128,6 +129,7 @@ internal sealed class FencingLevels(
         {
             var answer = await turn.AwaitAsync(snapshot, level.FencingLevel, wasSeenOn: seen == Power.On, ct);
             seen = answer.Power;
+            request = request with { AgentsEnd = turn.AgentsEnd };
             if (seen == Power.Unknown && !turn.HasExpired)
             {
                 shots.Add(Failed(level, answer.Device, answer.Reason));
@@ -135,6 +137,28 @@ internal sealed class FencingLevels(
             }
         }
 
+        var verified = await UseDevicesAsync(snapshot, request, level, seen, shots, ct);
+        if (!verified && IsTurnOver(request) && request.Decision is FencingTurn ended
+            && await ended.LandsAsync(snapshot, level.FencingLevel, ct))
+        {
+            // Only the answer to an "off" is proof, and that can no longer hit a running host.
+            verified = await UseDevicesAsync(snapshot, request with { AgentsEnd = null }, level, Power.Off, shots, ct);
+        }
+
+        if (!verified)
+        {
+            times.End(request.Node);
+        }
+
+        return verified;
+    }
+
+    private bool IsTurnOver(FencingRequest request) => time.Uptime() >= request.AgentsEnd;
+
+    private async Task<bool> UseDevicesAsync(
+        ClusterSnapshot snapshot, FencingRequest request, Object level, Power seen, List<FenceShot> shots,
+        CancellationToken ct)
+    {
         var used = new List<FenceShot>();
         var verified = true;
         for (var index = 0; index < level.FencingLevel.Devices.Count && verified; index++)
@@ -149,11 +173,6 @@ internal sealed class FencingLevels(
 
         verified = verified && IsProven(used);
         shots.AddRange(used);
-        if (!verified)
-        {
-            times.End(request.Node);
-        }
-
         return verified;
     }
 
@@ -172,17 +191,16 @@ internal sealed class FencingLevels(
 
         // A node that has lost only some of its disks must not continue as a member.
         var decision = UnfencingPolicy.IsNeeded(snapshot, step.Device) ? null : request.Decision;
-        // A second attempt could fall into the other node's turn, so one of two repeats it in its own next turn.
-        var attempts = decision is FencingTurn && seen != Power.Off ? 1 : declared.Attempts;
-        for (var attempt = 0; attempt < attempts && IsWanted(); attempt++)
+        for (var attempt = 0; attempt < declared.Attempts && IsWanted(); attempt++)
         {
             times.Begin(request.Node, seen == Power.On, FencingTimeouts.Bound(snapshot, [level.FencingLevel]));
             var shot = decision is null ? await SendAsync(ct) : await decision.UntilExpiredAsync(SendAsync, ct);
-            decision?.HasLeftARequest |= shot is null;
+            var wasEnded = shot is null || (!shot.Succeeded && IsTurnOver(request));
+            decision?.HasLeftARequest |= wasEnded;
             shots.Add(shot ?? Failed(level, step.Device, "its agent was ended; the device may still act"));
-            if (shot is { Succeeded: true })
+            if (wasEnded || shot!.Succeeded)
             {
-                return true;
+                return !wasEnded;
             }
         }
 
@@ -192,6 +210,6 @@ internal sealed class FencingLevels(
 
         Task<FenceShot> SendAsync(CancellationToken end) => device.RunAsync(
             snapshot, request.Node, level, index, powerOn: false, request.Authority, end,
-            expires: decision is not null);
+            expires: decision is not null, until: request.AgentsEnd);
     }
 }

@@ -20,6 +20,9 @@ internal sealed record FencingRequest(string Node, string Reason, LeaderToken Au
     /// <summary>Null where it cannot expire. A <see cref="FencingTurn"/> where the other may fence back.</summary>
     public FencingDecision? Decision { get; init; }
 
+    /// <summary>The uptime at which its agents are ended, so that none outlives the turn; null for none.</summary>
+    public TimeSpan? AgentsEnd { get; init; }
+
     /// <summary>
     /// Whether devices may switch the other off. A node that has just booted lets the other boot too.
     /// </summary>

@@ -6,28 +6,16 @@ using Microkernel.V1;
 
 namespace Microkernel.Kernel.Fencing;
 
-/// <summary>How a device has answered since the other node was lost.</summary>
-internal enum DeviceReach
-{
-    Unclear,
-
-    /// <summary>It has said "on" within the grace period, so the switch in between has not restarted.</summary>
-    Steady,
-
-    /// <summary>It was out of reach too, and the other node's port may be about to return.</summary>
-    Regained,
-}
-
 /// <summary>
 /// One attempt of one of two nodes that have no arbiter. It lets a request go only in this node's turn, and only to
 /// devices that have just answered. It expires as soon as the other node is no longer lost (ADR 0011).
 /// </summary>
-/// <param name="wait">How long it is until this node's turn, by what it finds and the time that has passed.</param>
+/// <param name="next">This node's next turn.</param>
 /// <param name="isWanted">Whether the other is still lost.</param>
-/// <param name="origin">The uptime from which both nodes count their turns.</param>
+/// <param name="clock">The uptimes from which both nodes count their turns, and from which this one may act.</param>
 /// <param name="earlier">The attempt that has failed before this one in the same loss, if any.</param>
 internal sealed class FencingTurn(
-    Func<RivalSign, DeviceReach, TimeSpan, TimeSpan> wait, Func<bool> isWanted, Func<TimeSpan?> origin,
+    Func<Look, Turn> next, Func<bool> isWanted, Func<(TimeSpan? Origin, TimeSpan? Beginning)> clock,
     FencingTurn? earlier, PowerInquiry power, RivalProbe rival, EventRecorder events, TimeProvider time)
     : FencingDecision(isWanted, time)
 {
@@ -39,10 +27,13 @@ internal sealed class FencingTurn(
     private TimeSpan _waitsUntil;
     private TimeSpan _askedAt;
 
-    /// <summary>When the devices returned from an outage. Both nodes then count from there.</summary>
+    /// <summary>When the devices returned from an outage.</summary>
     private TimeSpan? _regainedAt = earlier is { HasExpired: false } ? earlier._regainedAt : null;
 
     public TimeSpan WaitLeft => _waitsUntil - Time.Uptime();
+
+    /// <summary>The uptime at which the agents of the level that may now be used must end; null for never.</summary>
+    public TimeSpan? AgentsEnd { get; private set; }
 
     /// <summary>The devices of a level whose answer is overdue; null for none.</summary>
     public string? Overdue(ClusterSnapshot snapshot) => (
@@ -63,6 +54,7 @@ internal sealed class FencingTurn(
     {
         // The questions of the grace period have then gone unanswered too.
         var began = Time.Uptime();
+        AgentsEnd = null;
         _askingSince.TryAdd(level, began - (wasSeenOn ? TimeSpan.Zero : Defaults.GracePeriod));
         while (true)
         {
@@ -75,13 +67,16 @@ internal sealed class FencingTurn(
             }
 
             var now = Time.Uptime();
-            var start = (_regainedAt ?? origin() ?? began) + FenceRace.LastLook(snapshot);
-            var length = wait(sign, reach, now - start);
+            var (origin, beginning) = clock();
+            var counted = origin ?? began;
+            var missed = Waits.Longest(_regainedAt ?? counted, beginning ?? counted) - counted;
+            var (length, untilEnd) = next(new(sign, reach, now - counted - FenceRace.LastLook(snapshot), missed));
             Announce(level.Node, length);
             var lookTime = TimeSpan.FromTicks(
                 Math.Min((now - lookBegan).Ticks, FenceRace.LongestAnswer(snapshot, level).Ticks));
             if (length <= lookTime + WatchInterval)
             {
+                AgentsEnd = now + untilEnd;
                 await DelayAsync(length, ct);
                 Waited += length;
                 _waitsUntil = TimeSpan.Zero;
@@ -99,6 +94,23 @@ internal sealed class FencingTurn(
                 return isOff ? answer with { Power = Power.Off } : answer;
             }
         }
+    }
+
+    /// <summary>Whether a request lands within this turn, after its agent was ended.</summary>
+    public async Task<bool> LandsAsync(ClusterSnapshot snapshot, FencingLevelSpec level, CancellationToken ct)
+    {
+        var turnEnds = AgentsEnd + FenceRace.TimeAfterAgents(snapshot, level.Node);
+        while (!HasExpired && turnEnds + WatchInterval - Time.Uptime() is { Ticks: > 0 } left)
+        {
+            if ((await UntilExpiredAsync(end => power.AskAsync(snapshot, level, end, left), ct)).Power == Power.Off)
+            {
+                return true;
+            }
+
+            await DelayAsync(WatchInterval, ct);
+        }
+
+        return false;
     }
 
     /// <summary>Whether a level that did not answer does so now. Both nodes must then begin again at once.</summary>

@@ -140,34 +140,39 @@ internal static class TakeoverPolicy
     }
 
     /// <summary>
-    /// How long this node still waits for its turn. What it finds only chooses among its own turns, unless that shows
-    /// that the other cannot act.
+    /// When this node may send its request. What it finds only chooses among its own turns, unless that shows that the
+    /// other cannot act.
     /// </summary>
-    public static TimeSpan Wait(TakeoverInput input, RivalSign sign, DeviceReach reach, TimeSpan elapsed)
+    public static Turn NextTurn(TakeoverInput input, Look look)
     {
         var snapshot = input.Snapshot;
         var self = input.Self;
         var other = input.Other;
         if (!MayFenceBack(input))
         {
-            var waited = Waits.Longest(elapsed, TimeSpan.Zero);
-            return Waits.Longest(FenceRace.Declared(snapshot, self, other) - waited, TimeSpan.Zero);
+            var waited = Waits.Longest(look.Elapsed - look.Missed, TimeSpan.Zero);
+            var delay = Waits.Longest(FenceRace.Declared(snapshot, self, other) - waited, TimeSpan.Zero);
+            return new(delay, UntilAgentsEnd: null);
         }
 
         var mayBeHit = input.MayBeHit || IsAimedAt(snapshot, self);
-        var evidence = input.Evidence.IsHeard || mayBeHit ? RivalSign.None : sign;
+        var evidence = input.Evidence.IsHeard || mayBeHit ? RivalSign.None : look.Sign;
         if (evidence == RivalSign.Frozen)
         {
-            return TimeSpan.Zero;
+            return new(TimeSpan.Zero, UntilAgentsEnd: null);
         }
 
         var turns = FenceTurns.Of(snapshot, self, other);
         var mayDisagree = input.UnsharedChanges.Any(earlier => FenceTurns.Of(earlier, self, other) != turns);
         var earliest = mayBeHit || mayDisagree || input.BeginsLate ? turns.OthersEnd
-            : (evidence, reach) is (RivalSign.Gone, DeviceReach.Steady) ? turns.First
+            : (evidence, look.Reach) is (RivalSign.Gone, DeviceReach.Steady) ? turns.First
             : turns.Usual;
-        var outage = reach == DeviceReach.Regained ? FenceRace.OutageWait(turns) : TimeSpan.Zero;
-        return turns.WaitFor(earliest, elapsed - outage);
+        if (look.Reach == DeviceReach.Regained)
+        {
+            earliest = Waits.Longest(earliest, FenceRace.OutageWait(snapshot, self, other));
+        }
+
+        return turns.Next(look.Missed + earliest, look.Elapsed);
     }
 
     /// <summary>The other does not fence a node in maintenance, which would thus win every cut.</summary>

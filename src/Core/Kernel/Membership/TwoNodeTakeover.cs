@@ -23,7 +23,8 @@ internal sealed partial class TwoNodeTakeover(
     IRaftMember raft, NodeIdentity self, MemberDirectory members, PeerTable peers, FencingRecorder fencings,
     ClusterTracker tracker, NodeObserver observer, FencingCoordinator fencing, ArbiterLease lease,
     ArbitratedTakeover arbitrated, PowerInquiry power, RivalProbe rival, PendingLeave leave, EventRecorder events,
-    UnsharedChanges unshared, StateWriter writer, TimeProvider time, ILogger<TwoNodeTakeover> logger) : Controller
+    UnsharedChanges unshared, StateWriter writer, IQuorumNote note, TimeProvider time, ILogger<TwoNodeTakeover> logger)
+    : Controller
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
@@ -34,7 +35,7 @@ internal sealed partial class TwoNodeTakeover(
     private static readonly TimeSpan RetryMax = TimeSpan.FromSeconds(60);
 
     private readonly TimeApart _apart = new(time, IdleInterval);
-    private readonly TurnClock _clock = new(time);
+    private readonly TurnClock _clock = new(note, time);
     private FencingTurn? _lastTurn;
     private bool _wasReady;
     private TimeSpan _nextQuestionAt;
@@ -299,8 +300,8 @@ internal sealed partial class TwoNodeTakeover(
         var needsLease = input.Standing is TwoNodeState.NeedsLease or TwoNodeState.HoldsLease;
         bool IsWanted() => isWanted() && (!needsLease || lease.HeldFor is not null);
         _lastTurn = needsLease ? null : new FencingTurn(
-            (sign, reach, elapsed) => TakeoverPolicy.Wait(input, sign, reach, elapsed), isWanted,
-            () => _clock.Origin, _lastTurn, power, rival, events, time);
+            look => TakeoverPolicy.NextTurn(input, look), isWanted,
+            () => (_clock.Origin, _clock.Beginning), _lastTurn, power, rival, events, time);
         async Task VerifiedAsync(string device)
         {
             if (needsLease)

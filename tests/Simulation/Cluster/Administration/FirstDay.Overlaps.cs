@@ -87,7 +87,7 @@ internal sealed partial class FirstDay
         pair._boards.ActsAfterMs[pair._idle] = 15_000;
         script.World.Arbiter.WithoutCarrier.Add(pair._idle);
         script.Isolate(pair._idle);
-        script.Within(40, () => pair._boards.LastAcceptedMs > 0);
+        script.Within(50, () => pair._boards.LastAcceptedMs > 0);
 
         script.World.Arbiter.WithoutCarrier.Clear();
         script.Heal();

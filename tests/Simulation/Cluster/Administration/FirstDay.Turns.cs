@@ -119,7 +119,7 @@ internal sealed partial class FirstDay
 
         Expect(pair.Apply(pair._idle, "Secret bmc = values: { password: new }"));
 
-        pair.ExpectFencingWithin(50);
+        pair.ExpectFencingWithin(70);
     }
 
     private void DrawEvidence()

@@ -240,7 +240,8 @@ internal sealed partial class FirstDay
 
         pair._boards.Unplugged.Remove(pair._idle);
 
-        script.Within(143, () => pair.Serves(pair._idle) && pair._serving.Boots == 2);
+        // A minute, the other's turn and 10 s; up to a round until its own turn; then the board and the starts.
+        script.Within(60 + 31 + 10 + 62 + 37, () => pair.Serves(pair._idle) && pair._serving.Boots == 2);
     }
 
     [Scenario(2, Hazards.Administration)]

@@ -12,6 +12,8 @@ internal sealed class SimulatedBoards(ClusterWorld world)
 
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
+    private readonly HashSet<string> _onOneSupply = [];
+
     /// <summary>How long each host's board takes to cut the power.</summary>
     public Dictionary<SimulatedHost, int> ActsAfterMs { get; } =
         world.Hosts.ToDictionary(host => host, _ => world.HazardRandom.Next(20_001));
@@ -21,6 +23,12 @@ internal sealed class SimulatedBoards(ClusterWorld world)
 
     /// <summary>The hosts that reach no board.</summary>
     public HashSet<SimulatedHost> Unplugged { get; } = [];
+
+    /// <summary>The hosts that lose their way to the boards at the moment when they send an "off".</summary>
+    public HashSet<SimulatedHost> UnpluggedByTheirOff { get; } = [];
+
+    /// <summary>The device of each host's first power supply. A host keeps running on its second.</summary>
+    public string? FirstOutlet { get; set; }
 
     /// <summary>The hosts whose declared board is that of another machine, which is off.</summary>
     public HashSet<SimulatedHost> Miswired { get; } = [];
@@ -82,7 +90,17 @@ internal sealed class SimulatedBoards(ClusterWorld world)
             await Task.Delay(TimeSpan.FromMilliseconds(ms), time, ct);
         }
 
+        if (request.Action == FenceAction.Off && UnpluggedByTheirOff.Remove(from))
+        {
+            Unplugged.Add(from);
+        }
+
         await ReachAsync(from, request.Node, time, ct);
+        if (request.Device == FirstOutlet)
+        {
+            return SwitchFirstOutlet(request);
+        }
+
         if (Password is not null && request.SecretParameters.GetValueOrDefault("password") != Password)
         {
             FailedLogins++;
@@ -125,6 +143,23 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         world.Check(!target.HasPower, "never twice", $"{target.Name} runs, and is verified off");
         world.Truth.Proven(target);
         return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.VerifiedOff };
+    }
+
+    private FenceResponse SwitchFirstOutlet(FenceRequest request)
+    {
+        if (request.Action == FenceAction.Off)
+        {
+            _onOneSupply.Add(request.Node);
+            return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.VerifiedOff };
+        }
+
+        if (request.Action == FenceAction.On)
+        {
+            _onOneSupply.Remove(request.Node);
+        }
+
+        var isOn = !_onOneSupply.Contains(request.Node);
+        return new FenceResponse { Succeeded = true, Verdict = FenceVerdict.NotVerified, Powered = isOn };
     }
 
     private bool IsOn(SimulatedHost host) => (host.HasPower || StuckOn.Contains(host)) && !Miswired.Contains(host);

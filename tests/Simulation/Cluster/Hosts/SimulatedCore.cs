@@ -100,6 +100,7 @@ internal sealed class SimulatedCore
             .AddSingleton<INodeClients>(new SimulatedNodes(world, host, time))
             .AddSingleton<Func<IWatchdogDevice>>(() => host.Watchdog.Open(process))
             .AddSingleton(new SelfFenceNote(Nowhere, time)).AddSingleton<IClaimFolder>(host.Claims)
+            .AddSingleton<IQuorumNote>(host.QuorumNote)
             .AddSingleton<IHostProbe>(new SimulatedHostProbe(world, host, time))
             .AddSingleton(provider => new ActionThrottle(
                 () => provider.GetRequiredService<ClusterTracker>().Current.Cluster.NodeActionLimit is > 0 and var limit

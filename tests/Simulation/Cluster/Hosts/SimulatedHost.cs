@@ -92,6 +92,8 @@ internal sealed class SimulatedHost
 
     public SimulatedClaimFolder Claims { get; } = new();
 
+    public SimulatedQuorumNote QuorumNote { get; } = new();
+
     /// <summary>Revision of the backup that its data directory was made of; 0 for none.</summary>
     public long RestoredRevision { get; set; }
 

@@ -77,7 +77,7 @@ internal static class Boards
         script.Wait(script.World.HazardRandom.Next(3, 400));
         boards.Unplugged.Clear();
 
-        script.Throughout(90, () => serving.HasPower);
+        script.Throughout(180, () => serving.HasPower);
         Expect(RunsAll(serving));
     }
 

@@ -231,7 +231,7 @@ internal static class TwoNodes
         var (a, b) = Pair(script);
         script.World.Moods.Power = PowerMood.Refuses;
         Break(b);
-        script.Within(40, () => Reports(a, Waits));
+        script.Within(55, () => Reports(a, Waits));
         script.Throughout(30, () => !Status(a).Quorate);
 
         script.World.Moods.Power = PowerMood.Well;
@@ -260,7 +260,7 @@ internal static class TwoNodes
         var (a, b) = Pair(script);
         script.World.Moods.Power = PowerMood.Refuses;
         Break(b);
-        script.Within(40, () => Status(a).Problems.Any(problem => problem.Code == Waits
+        script.Within(55, () => Status(a).Problems.Any(problem => problem.Code == Waits
             && problem.Message.Contains("it refuses", StringComparison.Ordinal)));
 
         script.World.Truth.Proven(b);
