@@ -63,6 +63,10 @@ internal sealed class EventLines(CommandSession session)
             text = SafeText.Line(
                 $"{happened.Sequence} {happened.Node} {happened.Code} {text} {string.Join(' ', facts)}");
         }
+        else if (happened.Facts.ContainsKey("operation") && happened.Node.Length > 0)
+        {
+            text = $"{SafeText.Line(happened.Node)}: {text}";
+        }
 
         var width = session.TableWidth is { } columns ? columns - MessageIndent : int.MaxValue;
         var first = true;

@@ -20,9 +20,11 @@ internal static class OperationEvents
     public static Event Ended(Order kind, string resource, ExecuteResponse response, OperationFailure? failure)
     {
         var took = EventFactory.Milliseconds(response.Duration?.ToTimeSpan() ?? default);
+        var remark = kind == Order.Stop && response.Reason.Length > 0 ? $": {response.Reason}" : "";
         return failure is null
             ? EventFactory.About("Resource", resource, "OperationSucceeded", Severity.Info,
-                $"{Name(kind)} {resource} succeeded in {took} ms", ("operation", Name(kind)), ("duration_ms", took))
+                $"{Name(kind)} {resource} succeeded in {took} ms{remark}", ("operation", Name(kind)),
+                ("duration_ms", took))
             : EventFactory.About("Resource", resource, "OperationFailed", Severity.Warning,
                 $"{Name(kind)} {resource} failed after {took} ms: {failure.Reason}", ("operation", Name(kind)),
                 ("duration_ms", took), ("exit_code", $"{failure.ExitCode}"), OutcomeOf(failure));

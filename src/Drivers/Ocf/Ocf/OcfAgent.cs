@@ -51,6 +51,7 @@ internal sealed class OcfAgent(
         }
 
         var began = cluster.Attributes.Now;
+        var hungUp = LoginsOnMount.HangUp(operation);
         ToolResult result;
         try
         {
@@ -93,8 +94,10 @@ internal sealed class OcfAgent(
             NetworkdOverride.Write(address);
         }
 
-        return Judge(operation, CrashedPrimary.Judge(type, operation, OcfOutcome.Of(operation, result))) with
+        var judged = Judge(operation, CrashedPrimary.Judge(type, operation, OcfOutcome.Of(operation, result)));
+        return judged with
         {
+            Reason = judged.Reason.Length > 0 ? judged.Reason : hungUp,
             Attributes = cluster.Attributes.Since(began),
             Utilization = cluster.NeedsOf(operation.Resource),
         };

@@ -13,7 +13,7 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     /// <summary>USER_HZ, the same on every architecture that .NET runs on.</summary>
     public const int TicksPerSecond = 100;
 
-    private const int SigKill = 9;
+    private const int SigHup = 1, SigKill = 9;
     private const int ClockBootTime = 7;
     private const string BootIdPath = "/proc/sys/kernel/random/boot_id";
 
@@ -26,6 +26,9 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
             return (time.Seconds * (long)TicksPerSecond) + (time.Nanoseconds / (1_000_000_000 / TicksPerSecond));
         }
     }
+
+    /// <summary>Whether it has a controlling terminal, as the processes of a login have.</summary>
+    public bool HasTerminal { get; private init; }
 
     /// <summary>Tells this boot from others, in which the same keys stood for other processes.</summary>
     internal static string BootId { get; } = File.Exists(BootIdPath) ? File.ReadAllText(BootIdPath).Trim() : "";
@@ -55,7 +58,10 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
         }
 
         var name = stat[(stat.IndexOf('(', StringComparison.Ordinal) + 1)..close];
-        return new HostProcess(new ProcessKey(id, Number(19)), name, fields[0][0], (int)Number(1), (int)Number(3));
+        return new HostProcess(new ProcessKey(id, Number(19)), name, fields[0][0], (int)Number(1), (int)Number(3))
+        {
+            HasTerminal = Number(4) != 0,
+        };
 
         long Number(int field) => long.Parse(fields[field], CultureInfo.InvariantCulture);
     }
@@ -77,14 +83,15 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     public string[] ReadControlGroups() =>
         Read(Key.Id, "cgroup")?.Split(['/', '\n'], StringSplitOptions.RemoveEmptyEntries) ?? [];
 
+    /// <summary>Reads its working directory; null if it has ended, or sees other mounts than this process.</summary>
+    public string? ReadDirectory() =>
+        ReadLink(Key.Id, "ns/mnt") == ReadLink(Environment.ProcessId, "ns/mnt") ? ReadLink(Key.Id, "cwd") : null;
+
     /// <summary>Sends it SIGKILL, unless it has ended.</summary>
-    public void Kill()
-    {
-        if (Find(Key.Id)?.Key == Key)
-        {
-            _ = SystemCalls.Kill(Key.Id, SigKill);
-        }
-    }
+    public void Kill() => Send(SigKill);
+
+    /// <summary>Sends it SIGHUP, unless it has ended.</summary>
+    public void HangUp() => Send(SigHup);
 
     /// <inheritdoc/>
     public override string ToString() => $"{Name} (process {Key.Id}, state {State})";
@@ -95,11 +102,25 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
             ? int.Parse(fields[49], CultureInfo.InvariantCulture)
             : null;
 
-    private static string? Read(int id, string file)
+    private void Send(int signal)
+    {
+        if (Find(Key.Id)?.Key == Key)
+        {
+            _ = SystemCalls.Kill(Key.Id, signal);
+        }
+    }
+
+    private static string? Read(int id, string file) =>
+        UnlessGone(() => System.Text.Encoding.UTF8.GetString(File.ReadAllBytes($"/proc/{id}/{file}")));
+
+    private static string? ReadLink(int id, string link) =>
+        UnlessGone(() => new FileInfo($"/proc/{id}/{link}").LinkTarget);
+
+    private static string? UnlessGone(Func<string?> read)
     {
         try
         {
-            return System.Text.Encoding.UTF8.GetString(File.ReadAllBytes($"/proc/{id}/{file}"));
+            return read();
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -25,6 +25,10 @@ public static partial class MountEvents
     /// <summary>Lists the mount points that the host has now.</summary>
     public static IEnumerable<string> Points() => Read().Select(mount => Unescape(mount.Point));
 
+    /// <summary>Lists the mount points of one device, by the path that mount(8) has resolved.</summary>
+    public static IEnumerable<string> PointsOf(string device) =>
+        Read().Where(mount => Unescape(mount.Device) == device).Select(mount => Unescape(mount.Point));
+
     private static async Task FollowAsync(
         SafeFileHandle table, HashSet<Mount> before, Action<string, string> changed,
         CancellationToken cancellationToken)
