@@ -116,6 +116,12 @@ internal static class DrillView
         }
 
         page.WriteTable(table);
+        foreach (var loss in losses.Where(loss => loss.SlowestFencing is not null))
+        {
+            page.WriteText(
+                $"The slowest fencing of {loss.Node} took {loss.SlowestFencing.Seconds} s, and the wait after a panic "
+                + $"allows for that. A test measures it again: mkctl fence {loss.Node}");
+        }
     }
 
     private static Cell WaitOf(DrillLoss loss, DrillFault fault) =>

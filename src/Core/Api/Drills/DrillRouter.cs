@@ -96,6 +96,7 @@ internal sealed class DrillRouter(
         foreach (var loss in report.Losses)
         {
             loss.Waits.Add(RecoveryWaits.Of(examined, loss, quorum));
+            loss.SlowestFencing = RecoveryWaits.SlowestFencing(examined, loss.Node, quorum);
         }
 
         foreach (var obstacle in report.Findings.Select(finding => finding.Obstacle).OfType<TakeoverObstacle>())

@@ -33,10 +33,7 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
             return [];
         }
 
-        var survivor = quorum.IsNeeded(loss.Node)
-            ? snapshot.Members.Keys.Except([loss.Node]).FirstOrDefault(quorum.Votes)
-            : null;
-        var waits = new RecoveryWaits(snapshot, loss.Node, survivor);
+        var waits = For(snapshot, loss.Node, quorum);
         DrillFault[] faults = [DrillFault.PowerCut, DrillFault.PowerCutWithBmc, DrillFault.Freeze, DrillFault.Panic];
         return faults.Select(fault => new DrillWait
         {
@@ -44,6 +41,16 @@ internal sealed class RecoveryWaits(ClusterSnapshot snapshot, string lost, strin
             Wait = loss.Verdict == DrillVerdict.Fails ? null : waits.After(fault)?.ToDuration(),
         });
     }
+
+    /// <summary>The slowest fencing of a host, if it is a reason for long waits.</summary>
+    public static Duration? SlowestFencing(ClusterSnapshot snapshot, string node, IQuorum quorum) =>
+        For(snapshot, node, quorum).TakesTurns && FenceRace.WasSlow(snapshot, node)
+            ? FenceTrust.SlowestFencing(snapshot, node).ToDuration()
+            : null;
+
+    private static RecoveryWaits For(ClusterSnapshot snapshot, string lost, IQuorum quorum) => new(
+        snapshot, lost,
+        quorum.IsNeeded(lost) ? snapshot.Members.Keys.Except([lost]).FirstOrDefault(quorum.Votes) : null);
 
     private TimeSpan? After(DrillFault fault)
     {

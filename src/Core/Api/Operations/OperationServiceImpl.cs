@@ -119,6 +119,7 @@ internal sealed class OperationServiceImpl(
             Id = Guid.NewGuid().ToString("N"),
             Reason = request.Reason.Length > 0 ? request.Reason : "an operator asked for it",
             Time = time.GetUtcNow().ToTimestamp(),
+            IsTest = request is { Expires: false, UnlessStopped: "" },
         };
         if (request.Expires)
         {

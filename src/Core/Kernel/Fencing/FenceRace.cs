@@ -83,6 +83,10 @@ internal static class FenceRace
         return Waits.Longest(needed, least) + DelaysWithinTurn(snapshot, node);
     }
 
+    /// <summary>Whether a fencing of a node has been so slow that it lengthens the turns.</summary>
+    public static bool WasSlow(ClusterSnapshot snapshot, string node) =>
+        Measured(snapshot, node) + AskInterval > SlowToAccept;
+
     /// <summary>How long a turn lasts after its agents have ended.</summary>
     public static TimeSpan TimeAfterAgents(ClusterSnapshot snapshot, string node) =>
         Waits.Longest(SlowToAct, Measured(snapshot, node));

@@ -59,7 +59,7 @@ internal static class FenceTrust
             ? worked
             : null;
 
-    /// <summary>The longest that a node's present targets have taken to switch it off, or zero.</summary>
+    /// <summary>The longest that a node's present targets have taken since their last test, or zero.</summary>
     public static TimeSpan SlowestFencing(ClusterSnapshot snapshot, string node) =>
         LastWorked(snapshot, node)?.Took.ToTimeSpan() ?? TimeSpan.Zero;
 

@@ -58,11 +58,16 @@ internal sealed partial class FencingRecorder(
         if (switching is not null)
         {
             var targets = level.FencingLevel.Devices.Select(step => FenceTrust.KeyOf(snapshot, node, step));
+            var measuredBefore = FenceTrust.LastWorked(snapshot, node)?.Targets ?? [];
+            // A test says nothing about another level, which may be the one that was slow.
+            var replacesAll = snapshot.FenceRequests.GetValueOrDefault(node) is { IsTest: true }
+                && !measuredBefore.Except(targets).Any();
+            var slowestBefore = replacesAll ? TimeSpan.Zero : FenceTrust.SlowestFencing(snapshot, node);
             fenced.Put(Tables.FencingWorked, node, new FencingWorkedRecord
             {
                 Time = result.Time,
-                Took = Waits.Longest(switching.Value, FenceTrust.SlowestFencing(snapshot, node)).ToDuration(),
-                Targets = { targets.Union(FenceTrust.LastWorked(snapshot, node)?.Targets ?? []) },
+                Took = Waits.Longest(switching.Value, slowestBefore).ToDuration(),
+                Targets = { targets.Union(measuredBefore) },
             });
         }
 

@@ -1,3 +1,4 @@
+using Microkernel.Kernel.Fencing;
 using Microkernel.V1;
 using Simulation.Cluster.Fields;
 using static Simulation.Cluster.Scenarios.Script;
@@ -5,7 +6,7 @@ using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Simulation.Cluster.Scenarios;
 
-/// <summary>The rings of a pair stay cut, while a second fault delays a request or disturbs a host's count.</summary>
+/// <summary>A pair's turns, while a second fault delays a request or disturbs a host's count.</summary>
 internal static class Turns
 {
     [Scenario(2)]
@@ -82,6 +83,28 @@ internal static class Turns
         }
 
         ExpectOneFencing(script);
+    }
+
+    [Scenario(2)]
+    public static void Board_WasSlowOnce_IsMeasuredAgainByATest(Script script)
+    {
+        var (boards, winner, loser) = Boards.Install(script);
+
+        var slow = MeasuredByATestOf(40_000);
+        var quick = MeasuredByATestOf(1000);
+
+        Expect(slow > TimeSpan.FromSeconds(20) && quick < TimeSpan.FromSeconds(5), $"{slow}, and then {quick}");
+
+        TimeSpan MeasuredByATestOf(int actsAfterMs)
+        {
+            boards.ActsAfterMs[loser] = actsAfterMs;
+            script.World.Harm.Troubled(loser);
+            script.Ask(winner, core => core.Operations.Fence(new() { Node = loser.Name }, Call));
+            script.Wait(10);
+            script.Repair(loser);
+            script.Rest();
+            return FenceTrust.SlowestFencing(winner.Core!.Snapshot, loser.Name);
+        }
     }
 
     private static void ExpectOneFencing(Script script)
