@@ -56,7 +56,10 @@ public class ResourceProblemsTests
                     State = RunState.Started,
                     Failures =
                     {
-                        new ResourceFailure { Node = "b", Operation = "probe", Count = 1, Reason = "not installed" },
+                        new ResourceFailure
+                        {
+                            Node = "b", Operation = "probe", Count = 1, Reason = "not installed", Unfit = true,
+                        },
                     },
                 },
             },
@@ -67,6 +70,20 @@ public class ResourceProblemsTests
             found => found.Code is "MK-RESOURCE-FAILURES" or "MK-DRIVER-MISSING");
 
         Assert.Equal((code, Severity.Warning, message), (problem.Code, problem.Severity, problem.Message));
+    }
+
+    [Fact]
+    public void Find_ProbeThatOnceTimedOut_DoesNotSayThatItCannotRunThere()
+    {
+        var slow = new ResourceFailure { Node = "b", Operation = "probe", Count = 1, Reason = "not done in time" };
+        var status = new GetStatusResponse
+        {
+            Resources = { new ResourceStatus { Name = "db", State = RunState.Started, Failures = { slow } } },
+        };
+
+        Assert.Contains(
+            ProblemFinder.Find(status, ClusterSnapshot.Empty, _ => null),
+            problem => problem.Message == "probe of db failed once on b: not done in time");
     }
 
     [Fact]

@@ -29,6 +29,9 @@ internal static partial class Wording
             + $"If it was reinstalled: mkctl node replace {node}",
             Advice.Rejoin, Advice.PowerOn);
 
+    public static Problem NodeLeftWithAll(string node) =>
+        new(NodeLeft(node)) { Remedy = "The whole cluster was stopped. Power all hosts on, then: mkctl cluster start" };
+
     public static Problem NodeLeftForPatch(string node, string job) =>
         ProblemKind.NodeLeft.About("Node", node,
             $"{node} has left to be patched.", $"Job {job} brings it back. To follow it: mkctl job watch {job}");

@@ -106,9 +106,10 @@ internal static partial class Wording
             $"{path} on {node} had other content than File/{file}, and was replaced.",
             $"On {node}, look at the copies in {savedIn}, then remove them.");
 
-    private static string Describe(string resource, ResourceFailure failure) => failure.Operation == "probe"
-        ? $"{resource} cannot run on {failure.Node}: {failure.Reason}"
-        : $"{failure.Operation} of {resource} failed {TimesOf(failure)} on {failure.Node}: {failure.Reason}";
+    private static string Describe(string resource, ResourceFailure failure) =>
+        failure is { Operation: "probe", Unfit: true }
+            ? $"{resource} cannot run on {failure.Node}: {failure.Reason}"
+            : $"{failure.Operation} of {resource} failed {TimesOf(failure)} on {failure.Node}: {failure.Reason}";
 
     private static string TimesOf(ResourceFailure failure) =>
         failure.OperationCount > 0 && failure.OperationCount < failure.Count

@@ -165,7 +165,9 @@ internal static class ProblemFinder
         {
             problems.Add(StoredJobs.PatchOf(snapshot, node.Name) is { } patch
                 ? Wording.NodeLeftForPatch(node.Name, $"{patch.Id}")
-                : Wording.NodeLeft(node.Name, WasFencedInItsLeave(node.Name, snapshot)));
+                : WasFencedInItsLeave(node.Name, snapshot) ? Wording.NodeLeft(node.Name, wasFenced: true)
+                : IsClusterStopped(snapshot) ? Wording.NodeLeftWithAll(node.Name)
+                : Wording.NodeLeft(node.Name));
         }
         else if (node.State == NodeState.Offline && NewNode.Is(snapshot, node.Name))
         {
@@ -225,6 +227,9 @@ internal static class ProblemFinder
     /// <summary>A watchdog that has proved nothing proves no more at a second try.</summary>
     private static bool HasDevice(string node, ClusterSnapshot snapshot) => FencingLevels.StepsOf(snapshot, node)
         .Any(step => snapshot.Find(Object.SpecOneofCase.FenceDevice, step.Device)?.FenceDevice.Agent != "watchdog");
+
+    private static bool IsClusterStopped(ClusterSnapshot snapshot) => snapshot.OfKind(Object.SpecOneofCase.Node)
+        .All(node => node.Node is { Leave: true } or { Role: NodeRole.Witness });
 
     private static bool WasFencedInItsLeave(string node, ClusterSnapshot snapshot) =>
         snapshot.FenceResults.GetValueOrDefault(node) is { Proof.WasOff: false }

@@ -138,6 +138,7 @@ internal static class ResourceStatuses
             Output = last.Output,
             Time = last.Time,
             ExitCode = last.ExitCode,
+            Unfit = ResourceOutcome.WhyUnfit(record) is not null,
         });
     }
 }
