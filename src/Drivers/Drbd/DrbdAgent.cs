@@ -54,6 +54,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     {
         var local = _parts.LocalNodeOf(resource, operation.Parameters.SecretValues);
         var observer = ObserverOf(resource);
+        string? answer = null;
         switch (operation.Action)
         {
             case ResourceAction.Start or ResourceAction.Monitor when resource.Volume?.Allocation.IsPending == true:
@@ -87,6 +88,9 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
             case ResourceAction.Demote:
                 await local.DemoteAsync(cancellationToken);
                 break;
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == Outdating.Command:
+                answer = await Outdating.RunAsync(resource, _parts.Module, cancellationToken);
+                break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "repair":
                 await observer.RepairAsync(resource, operation.Meta.GetValueOrDefault("keep", ""), cancellationToken);
                 break;
@@ -106,7 +110,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
             _watch.Set(operation.Resource, resource);
         }
 
-        return seen;
+        return seen with { Reason = answer ?? seen.Reason };
     }
 
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(

@@ -14,7 +14,7 @@ internal static class DrbdCatalogue
         Description = """
             A promotable clone with an instance on each node that has a side. The driver writes the resource's file
             for drbdadm, brings the disk up, and lets only a node be promoted whose data is the newest. When a node
-            loses its peer, its I/O waits until the cluster has fenced the peer.
+            loses its peer, its I/O waits until the peer's copy is marked as outdated, or the peer is fenced.
             """.ReplaceLineEndings(" ").Trim(),
         Traits = new AgentTraits
         {

@@ -148,7 +148,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 
     /// <summary>Returns whether this copy is whole, and counts only with a peer or an administrator's word.</summary>
     public bool AwaitsPeer(DrbdState state) => MayBeOld(state)
-        || (Volume is not null && !state.IsConnected && state.Disks.Any(disk => disk.State == "Outdated"));
+        || (spec.Hosts.Count == 2 && !state.IsConnected && state.Disks.Any(disk => disk.State == "Outdated"));
 
     /// <summary>Returns the name of the peer behind one of DRBD's numbers.</summary>
     public string PeerName(long id) => HostOf(id)?.Node ?? $"{id}";
@@ -201,9 +201,11 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
         if (AwaitsPeer(state) && missing.Count > 0)
         {
             var command = Volume is null ? $"drbd resolve {name.Split(':')[0]}" : $"pool resolve {Volume.Volume.Pool}";
+            var wayOut = UnmetCopies(state, Nodes).Count > 0
+                ? ""
+                : $". Only if that is lost for good: mkctl {command} --keep {node}";
             return (Disconnected,
-                $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer. Only if that is lost"
-                + $" for good: mkctl {command} --keep {node}");
+                $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer{wayOut}");
         }
 
         var suspended = IoSuspendReason.Describe(

@@ -31,8 +31,8 @@ internal static class IoSuspendReason
 
         if (causes.Contains("fencing"))
         {
-            return $"I/O waits until a lost peer is fenced: mkctl fence {(missingDisks is [var first, ..] ? first : "NODE")}; only when that"
-                + $" has succeeded: drbdadm resume-io {resource}";
+            return $"I/O waits until {Names(missingDisks)} answers or is fenced, which the cluster sees to. If this lasts, restore the"
+                + $" network to it or its fence device. Only if it is verified off and I/O still waits: drbdadm resume-io {resource}";
         }
 
         if (causes.Contains("user"))

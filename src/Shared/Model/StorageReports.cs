@@ -17,6 +17,11 @@ public static class StorageReports
                     node.Pools[name] = pool;
                     break;
                 case ["volume", var name] when ReadVolume(value) is { } volume:
+                    if (uint.TryParse(node.Attributes.GetValueOrDefault($"used:{name}"), out var percent))
+                    {
+                        volume.UsedPercent = percent;
+                    }
+
                     node.Volumes[name] = volume;
                     break;
             }

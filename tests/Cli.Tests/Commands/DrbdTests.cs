@@ -22,6 +22,22 @@ public class DrbdTests
         });
     }
 
+    [Theory]
+    [InlineData(true, "outdated", ExitCodes.Ok)]
+    [InlineData(true, "Secondary, UpToDate; Connecting", ExitCodes.Refused)]
+    [InlineData(false, "outdated", ExitCodes.Refused)]
+    public async Task Outdate_Succeeds_OnlyIfTheDriverSaysThatItHasMarkedTheCopy(
+        bool succeeded, string reason, int exitCode)
+    {
+        await using var cluster = await StartAsync();
+        cluster.Answer<InstructResourceRequest>(
+            _ => new InstructResourceResponse { Succeeded = succeeded, Reason = reason });
+
+        var run = await cluster.RunAsync("drbd", "outdate", "disk", "--node", "vapp2");
+
+        Assert.Equal((exitCode, "vapp2"), (run.ExitCode, Assert.Single(Instructions(cluster)).Node));
+    }
+
     [Fact]
     public async Task Resolve_OnACoreThatInstructsAllNodes_IsOneCall()
     {

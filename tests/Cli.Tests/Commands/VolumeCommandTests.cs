@@ -82,7 +82,9 @@ public class VolumeCommandTests
     {
         await using var cluster = await StartAsync();
 
-        Assert.Matches(@"old +fast +1\.5G +- +deleted, data kept", (await cluster.RunAsync("volume", "list")).Output);
+        var list = await cluster.RunAsync("volume", "list");
+
+        Assert.Matches(@"old +fast +1\.5G +- +- +deleted, data kept", list.Output);
     }
 
     [Theory]

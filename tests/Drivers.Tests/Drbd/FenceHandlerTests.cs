@@ -11,6 +11,8 @@ public sealed class FenceHandlerTests : IDisposable
     private const string Fence = Insist + " --expires";
     private const string Spare = Insist + " --unless-stopped disk";
 
+    private const string Outdate = "drbd outdate disk --node n2";
+
     private readonly TestFolder _folder = new();
     private readonly FenceHandler _handler;
 
@@ -32,6 +34,39 @@ public sealed class FenceHandlerTests : IDisposable
         await _handler.PromotingAsync(resource, async () => ended = await RunAsync(resource, mkctl));
 
         Assert.Equal((answer, asked), (ended, Asked()));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Peer_WhoseCoreAnswers_IsOutdatedAndNotFenced(bool isPromotion)
+    {
+        var resource = Resource("n1", "n2");
+        var ended = 0;
+        async Task HandleAsync() => ended = await RunAsync(resource, "exit 0", outdate: "exit 0");
+
+        await (isPromotion ? _handler.PromotingAsync(resource, HandleAsync) : HandleAsync());
+
+        Assert.Equal((4, Outdate, false), (ended, Outdated(), File.Exists(_folder.File("asked"))));
+    }
+
+    [Fact]
+    public async Task Peer_ThatReturnsWithoutTheLink_IsOutdatedAndNotFencedAgain()
+    {
+        var ended = await RunAsync(Resource("n1", "n2"), "exit 4", outdate: $"test -e {_folder.File("asked")}");
+
+        Assert.Equal((4, Fence), (ended, Asked()));
+    }
+
+    [Fact]
+    public async Task Outdating_WhenDrbdReconnects_IsWithdrawnAndNobodyIsFenced()
+    {
+        _folder.Script("sleep", $"#!/bin/sh\nwhile [ -e $0 -a ! -s {_folder.File("outdated")} ]; do :; done\n");
+        _folder.Script("drbdsetup", "#!/bin/sh\necho exists connection name:r0 peer-node-id:1 connection:Connected\n");
+
+        var ended = await RunAsync(Resource("n1", "n2"), "exit 0", outdate: "exec tail -f /dev/null");
+
+        Assert.Equal((1, false), (ended, File.Exists(_folder.File("asked"))));
     }
 
     [Fact]
@@ -87,14 +122,17 @@ public sealed class FenceHandlerTests : IDisposable
     }
 
     [Theory]
-    [InlineData("fencing", 7, 6)]
-    [InlineData("no", 1, 3)]
-    public async Task Request_ThatHasExpired_IsRepeatedWhileWritesWait(string suspended, int answer, int requests)
+    [InlineData(4, "fencing", 7, 6)]
+    [InlineData(1, "fencing", 7, 6)]
+    [InlineData(4, "no", 1, 3)]
+    public async Task Request_ThatHasExpiredOrFailed_IsRepeatedWhileWritesWait(
+        int exitCode, string suspended, int answer, int requests)
     {
         _folder.Script("sleep", "#!/bin/sh\n");
         _folder.Script("drbdsetup", $"#!/bin/sh\necho exists resource name:r0 role:Primary suspended:{suspended}\n");
 
-        var ended = await RunAsync(Resource("n1", "n2"), $"[ $(wc -l <{_folder.File("asked")}) = 6 ] || exit 4");
+        var ended = await RunAsync(
+            Resource("n1", "n2"), $"[ $(wc -l <{_folder.File("asked")}) = 6 ] || exit {exitCode}");
 
         Assert.Equal((answer, string.Join('\n', Enumerable.Repeat(Fence, requests))), (ended, Asked()));
     }
@@ -133,13 +171,21 @@ public sealed class FenceHandlerTests : IDisposable
             SpecReader.Read(new AgentParameters(parameters, new Dictionary<string, string>()), "disk", "n1"));
     }
 
-    private async Task<int> RunAsync(DrbdResource resource, string mkctl, int peerId = 1)
+    /// <summary>By default the peer's copy cannot be outdated.</summary>
+    private async Task<int> RunAsync(DrbdResource resource, string mkctl, int peerId = 1, string outdate = "exit 4")
     {
-        _folder.Script("mkctl", $"#!/bin/sh\necho \"$*\" >> {_folder.File("asked")}\n{mkctl}\n");
+        _folder.Script("mkctl", $"""
+            #!/bin/sh
+            if [ $1 = drbd ]; then echo "$*" >> {_folder.File("outdated")}; {outdate}; exit; fi
+            echo "$*" >> {_folder.File("asked")}
+            {mkctl}
+            """);
         var handler = new HandlerScripts(_folder.Path, "r0").Write("fence-peer", _handler.ScriptOf(resource));
         var line = $"PATH={_folder.Path}:$PATH DRBD_PEER_NODE_ID={peerId} {handler}";
         return (await Subprocess.RunAsync("/bin/sh", "-c", line)).ExitCode;
     }
+
+    private string Outdated() => File.ReadAllText(_folder.File("outdated")).TrimEnd();
 
     private string Asked() => File.ReadAllText(_folder.File("asked")).TrimEnd();
 }

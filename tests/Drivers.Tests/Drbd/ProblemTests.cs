@@ -12,12 +12,57 @@ public sealed class ProblemTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData(
-        "fencing",
-        "r0: I/O waits until a lost peer is fenced: mkctl fence n2; only when that has succeeded: drbdadm resume-io r0")]
-    [InlineData("user", "r0: I/O waits: an operator has suspended it. To continue: drbdadm resume-io r0")]
+    [InlineData("fencing", "Only if it is verified off and I/O still waits: drbdadm resume-io r0")]
+    [InlineData("user", "an operator has suspended it. To continue: drbdadm resume-io r0")]
     public void SuspendedIo_ThatAnOperatorMayResume_HasTheCommand(string cause, string words) =>
-        Assert.Equal(words, Resource("Connecting", cause).Problem);
+        Assert.EndsWith(words, Resource("Connecting", cause).Problem, StringComparison.Ordinal);
+
+    [Fact]
+    public void SuspendedIo_ForAPeerThatMayBeHealthy_AdvisesNoFencing() =>
+        Assert.DoesNotContain("mkctl fence", Resource("Connecting", "fencing").Problem, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public void OutdatedCopy_IsOfferedForKeeping_OnlyWhileItsPeerIsAway(bool isPeerOnline, bool isOffered)
+    {
+        var apart = Resource("Connecting");
+        var resource = new DrbdResource("r0", "n1", apart.Spec)
+        {
+            Nodes = [new() { Name = "n2", Online = isPeerOnline }],
+            Last = apart.Last! with
+            {
+                Role = "Secondary",
+                Disks = [new DrbdDisk(0, "Outdated", 1000)],
+                Replications = [new(0, 0, "Off", "DUnknown", 0, 1000)],
+            },
+        };
+
+        Assert.Equal(isOffered, resource.Problem!.Contains("--keep n1", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("Secondary", "DUnknown", null)]
+    [InlineData("Primary", "DUnknown", "r0 is promoted on n1")]
+    [InlineData("Secondary", "Outdated", "the copy on n1 is the only current one")]
+    public void Copy_ThatIsWrittenOrTheLastCurrentOne_IsNotOutdated(string role, string peerDisk, string? objection)
+    {
+        var resource = Resource("Connecting");
+        var state = resource.Last! with { Role = role, Replications = [new(0, 0, "Off", peerDisk, 0, 1000)] };
+
+        Assert.Equal(objection, Outdating.Objection(resource, state));
+    }
+
+    [Theory]
+    [InlineData(94, 6, null)]
+    [InlineData(95, 5, "warning MK-VOLUME-FULL The file system on data is 95 % full.")]
+    [InlineData(95, 0, "critical MK-VOLUME-FULL The file system on data is full.")]
+    public void FileSystem_ThatFillsUp_IsAProblemBeforeWritesFail(long used, long free, string? words)
+    {
+        var problem = new Volumes.VolumeUse(used, free).ProblemOf(new("data", "fast", 100));
+
+        Assert.Equal(words, problem is null ? null : ResourceProblem.Attribute("data", problem).Value.Split(" | ")[0]);
+    }
 
     [Theory]
     [InlineData("quorum", "too few nodes are connected for a quorum. Bring n2 back")]

@@ -61,6 +61,7 @@ internal sealed class DrbdCommand : ClusterCommand
             new DrbdCommand(
                 "resize", "Take the new size of the disks underneath, which have grown on every node.",
                 ("mkctl drbd resize disk", "After lvextend on every node."), environment),
+            new DrbdOutdateCommand(environment),
         };
     }
 

@@ -27,6 +27,8 @@ internal sealed class AgentCommandRunner(
                 new Status(StatusCode.InvalidArgument, "command: got none, expected one, such as 'resolve'"));
         }
 
+        // A driver's handler asks by the name that its agent knows.
+        request.Resource = tracker.Current.Renamed.NameOf(request.Resource);
         if (tracker.Current.Find(Object.SpecOneofCase.Resource, request.Resource) is null)
         {
             throw new RpcException(new Status(StatusCode.NotFound, $"no Resource is named '{request.Resource}'"));

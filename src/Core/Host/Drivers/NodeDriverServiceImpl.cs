@@ -132,7 +132,10 @@ internal sealed class NodeDriverServiceImpl(
     }
 
     private Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken ct) =>
-        forwarder.OnAsync(
-            request.Node, other => new Client(other).InstructResourceAsync(request, cancellationToken: ct),
-            () => commandRunner.InstructAsync(request));
+        forwarder.UnlessFencedAsync(
+            request.Node,
+            end => forwarder.OnAsync(
+                request.Node, other => new Client(other).InstructResourceAsync(request, cancellationToken: end),
+                () => commandRunner.InstructAsync(request)),
+            ct);
 }

@@ -43,6 +43,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     {
         var attributes = seen.Attributes.ToDictionary(one => one.Name.Split(':')[0]);
         attributes["volume"] = new() { Name = $"volume:{resource.Name}" };
+        attributes["used"] = new() { Name = $"used:{resource.Name}" };
         if (resource.WasAllocating)
         {
             var allocation = new VolumeTasks(Volume, new("Secondary", [], [], [], [])) { IsAllocating = true };
@@ -92,7 +93,11 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
             attributes["promotion"].Value = "";
         }
 
-        attributes["problem"] = ResourceProblem.Attribute(resource.Name, resource.StatusProblem ?? ProblemOf(tasks));
+        var use = state.IsPrimary ? VolumeUse.Of(DeviceOf(resource)) : null;
+        attributes["used"].Value = $"{use?.Percent}";
+        ResourceProblem?[] problems = [resource.StatusProblem, ProblemOf(tasks), use?.ProblemOf(Volume)];
+        attributes["problem"] = ResourceProblem.Attribute(
+            resource.Name, problems.OfType<ResourceProblem>().MaxBy(problem => problem.IsCritical));
         return seen with
         {
             State = Volume.IsForGuest || isUnfilled ? ResourceState.Started : seen.State,

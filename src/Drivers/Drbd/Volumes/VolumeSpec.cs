@@ -62,8 +62,10 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
         values["volume.0.disk"] = Disk;
         values["volume.0.meta-disk"] = LocalPool.PathOf(Pool, PoolContents.MetadataOf(Name));
         values["net.verify-alg"] = "crc32c";
-        // A primary has a peer fenced that misses this time, which is 0.5 s by default. In tenths of a second.
-        values["net.ping-timeout"] = "50";
+        // Writes wait for at most two intervals and the timeout, which is in tenths of a second. Any packet counts as
+        // an answer, so a saturated link is not taken for dead.
+        values["net.ping-int"] = "1";
+        values["net.ping-timeout"] = "30";
         // DRBD's default keeps only 50 KiB of a resync in flight.
         values["disk.c-fill-target"] = "1M";
         // Not a secret: it keeps two volumes apart that a restored store has given one port.

@@ -58,7 +58,7 @@ public sealed class ReplicatedDiskTests : StackTest
     }
 
     [Fact(Explicit = true)]
-    public async Task Link_OfAPairFails_FencesOnlyIfItDoesNotReturnWithTheBoards()
+    public async Task Link_OfAPairFails_FencesNobody()
     {
         const string CutReplication = "nft add rule bridge lab links tcp dport 7789 drop";
         var lab = await TestLab.StartAsync(Pair(new DiskSpec("DATA", 64)));
@@ -68,17 +68,17 @@ public sealed class ReplicatedDiskTests : StackTest
         var secondary = lab[MachineStack.Other(primary)];
         await NumberedBlocks.WriteAsync(lab[primary], "/dev/drbd0");
 
-        await RestartSwitchAsync(() => OnSwitchAsync(CutReplication));
-        await RestartSwitchAsync(() => lab.Links.CutAsync("n1", "n2"));
+        await RestartSwitchAsync();
 
         await OnSwitchAsync(CutReplication);
-        await EventuallyAsync(async () => !await secondary.IsOnAsync(Cancellation), "the fencing");
+        await UntilAsync("grep UpToDate/Outdated /proc/drbd");
         await WritesOnAsync(lab[primary]);
+        await secondary.RunAsync("grep ds:Outdated/ /proc/drbd");
 
-        async Task RestartSwitchAsync(Func<Task> cut)
+        async Task RestartSwitchAsync()
         {
             await OnSwitchAsync("for n in 1 2; do ip address delete 10.1.4.20$n/32 dev service; done");
-            await cut();
+            await lab.Links.CutAsync("n1", "n2");
             await UntilAsync("pgrep -f '[-]-expires'");
             await UntilAsync("agent=$(pgrep -of '[f]ence_ipmilan') && while kill -0 $agent; do sleep 1; done");
             await lab.Links.HealAsync();

@@ -34,11 +34,17 @@ internal sealed class VolumeListCommand : ClusterCommand
             select new object?[]
             {
                 name, pool.Name, usable ?? pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(name)),
-                users.Any() ? string.Join(',', users) : null,
+                UseOf(storage.Status, name), users.Any() ? string.Join(',', users) : null,
                 declared.Contains(name) ? StateOf(storage.Status, name) : "deleted, data kept",
             };
-        return Listing.Print(session, ["volume", "pool", "size", "primary", "state"], [.. rows]);
+        return Listing.Print(session, ["volume", "pool", "size", "used", "primary", "state"], [.. rows]);
     }
+
+    private static string? UseOf(GetStatusResponse status, string volume) =>
+        status.Nodes.Where(node => node.IsPresent()).Select(node => node.Volumes.GetValueOrDefault(volume))
+            .FirstOrDefault(copy => copy is { HasUsedPercent: true }) is { } mounted
+            ? $"{mounted.UsedPercent}%"
+            : null;
 
     private static string StateOf(GetStatusResponse status, string volume) =>
         status.Problems.FirstOrDefault(problem => problem.About is { Kind: "Resource" } about

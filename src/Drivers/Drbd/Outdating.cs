@@ -1,0 +1,61 @@
+using Microkernel.Driver;
+using Microkernel.Drivers.Drbd.Kernel;
+
+namespace Microkernel.Drivers.Drbd;
+
+/// <summary>
+/// Marks this node's copy as outdated for a peer that has lost its connection to it. DRBD then refuses to promote the
+/// copy until it has caught up, so the peer may write alone and nobody needs to be fenced (ADR 0056).
+/// </summary>
+internal static class Outdating
+{
+    public const string Command = "admin-outdate";
+
+    /// <summary>The two answers. An earlier driver passes the command over, and gives neither.</summary>
+    public const string Done = "outdated", StillConnected = "connected";
+
+    /// <summary>Why the copy must not be marked; null if it may. Pure.</summary>
+    public static string? Objection(DrbdResource resource, DrbdState state) => state switch
+    {
+        _ when resource.Spec.Hosts.Count > 2 => $"a third node could make the copy on {resource.Node} current again",
+        { IsPrimary: true } => $"{resource.Name} is promoted on {resource.Node}",
+        _ when state.Replications.Any(peer => peer.PeerDisk == "Outdated") =>
+            $"the copy on {resource.Node} is the only current one",
+        _ => null,
+    };
+
+    /// <summary>Whether DRBD itself keeps each disk from being promoted. Pure.</summary>
+    public static bool IsDone(DrbdState state) =>
+        state.Disks.All(disk => disk.IsLost || disk.State is "Outdated" or "Inconsistent");
+
+    /// <summary>
+    /// It does not wait for the connection to end. The asking host may have reconnected meanwhile, and if the next loss
+    /// is its death, this copy is needed.
+    /// </summary>
+    /// <exception cref="ResourceActionException">The copy must not be marked, or DRBD refuses.</exception>
+    public static async Task<string> RunAsync(DrbdResource resource, DrbdModule module, CancellationToken deadline)
+    {
+        var state = await LookAsync();
+        if (Objection(resource, state) is { } objection)
+        {
+            throw new ResourceActionException(objection);
+        }
+
+        if (!IsApart(state))
+        {
+            return StillConnected;
+        }
+
+        string[] outdate = ["outdate", resource.Spec.Name];
+        var result = IsDone(state) ? null : await DrbdParts.Drbdadm.TryRunAsync(deadline, outdate);
+        state = result is null ? state : await LookAsync();
+        return !IsApart(state) ? StillConnected
+            : IsDone(state) ? Done
+            : throw DrbdParts.Drbdadm.Failure(result!, outdate);
+
+        async Task<DrbdState> LookAsync() => await module.LookAsync(resource.Spec.Name, deadline)
+            ?? throw new ResourceActionException($"{resource.Name} does not run on {resource.Node}");
+    }
+
+    private static bool IsApart(DrbdState state) => !state.Connections.Any(connection => connection.IsConnected);
+}
