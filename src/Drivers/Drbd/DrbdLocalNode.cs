@@ -91,6 +91,28 @@ internal sealed class DrbdLocalNode(
         }
     }
 
+    /// <summary>Gives DRBD the secret for its next connection, and can have it try a refused one again.</summary>
+    public async Task RenewSecretAsync(string folder, string secret, bool connects, CancellationToken deadline)
+    {
+        if (await module.LookAsync(Name, deadline) is not { } state)
+        {
+            return;
+        }
+
+        await ConfigureAsync(folder, deadline);
+        // DRBD 8.4 takes the options from the file when it connects.
+        var isAlone = state.StandingAlone.Any();
+        if (!isAlone || DrbdModule.IsNine)
+        {
+            await _drbdadm.RunAsync(deadline, "net-options", $"--shared-secret={secret}", Name);
+        }
+
+        if (connects && isAlone && splits.Find(Name, state).Count == 0)
+        {
+            await _drbdadm.RunAsync(deadline, "connect", Name);
+        }
+    }
+
     /// <summary>Ends it on this node; the configuration stays for operators.</summary>
     public async Task TakeDownAsync(CancellationToken deadline)
     {

@@ -28,5 +28,11 @@ internal sealed record DrbdParts(string Client, string StateFolder, string DataF
     public VerificationRecords Records { get; } = new(DataFolder);
 
     public DrbdLocalNode LocalNodeOf(DrbdResource resource, params IEnumerable<string> secrets) =>
-        new(resource, Module, Splits, Fencing, secrets);
+        new(resource, Module, Splits, Fencing, [.. secrets, .. SecretOf(resource)]);
+
+    /// <summary>The name of a volume, which stands in for its secret at first, need not be hidden.</summary>
+    private static IEnumerable<string> SecretOf(DrbdResource resource) =>
+        resource.Spec.Sections["net"].GetValueOrDefault("shared-secret") is { } secret && secret != resource.Spec.Name
+            ? [secret]
+            : [];
 }

@@ -37,6 +37,15 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
 
     public async Task<ResourceResult> ExecuteAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
+        // First, since a host that reports the pool without them counts as having an earlier driver.
+        var key = setup.Session.IsActive ? new PoolKey(parts.DataFolder, operation.Resource).Attributes() : [];
+        Array.ForEach(key, setup.State.Publish);
+        var result = await ActAsync(operation, cancellationToken);
+        return result with { Attributes = [.. key, .. result.Attributes] };
+    }
+
+    private async Task<ResourceResult> ActAsync(ResourceOperation operation, CancellationToken cancellationToken)
+    {
         var name = operation.Resource;
         var started = StartedParameters.OfPool(parts, name);
         var pool = new LocalPool(name, setup.State);

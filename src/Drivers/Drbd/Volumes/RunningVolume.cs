@@ -31,6 +31,8 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
 
     public VolumeCreation Creation { get; } = new(volume.Name, parts, setup.Session);
 
+    public VolumeSecret Secret { get; } = new(volume.Name);
+
     public CopyAllocation Allocation => new(Volume, parts, setup);
 
     public static string DeviceOf(DrbdResource resource) => resource.Spec.Hosts[0].Volumes[0].Device;
@@ -43,6 +45,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     {
         var attributes = seen.Attributes.ToDictionary(one => one.Name.Split(':')[0]);
         attributes["volume"] = new() { Name = $"volume:{resource.Name}" };
+        attributes["secret"] = Secret.Attribute;
         attributes["used"] = new() { Name = $"used:{resource.Name}" };
         if (resource.WasAllocating)
         {

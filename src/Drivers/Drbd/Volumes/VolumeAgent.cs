@@ -54,7 +54,13 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         var volume = VolumeSpec.Read(name, operation.Parameters);
         var running = _running.GetOrAdd(name, _ => new RunningVolume(volume, parts, setup, replication));
         running.Volume = volume;
-        var spec = SpecReader.Read(parameters, name, operation.Node) with
+        var peerName = SpecReader.Read(parameters, name, operation.Node).PeersOf(operation.Node).Single().Node;
+        var peer = operation.Nodes.FirstOrDefault(node => node.Name == peerName);
+        var secret = new PoolKey(parts.DataFolder, volume.Pool).SecretOf(name, peer);
+        var withSecret = new AgentParameters(
+            new Dictionary<string, string>(parameters.Values) { ["shared-secret"] = secret },
+            AgentParameters.None.Values);
+        var spec = SpecReader.Read(withSecret, name, operation.Node) with
         {
             VerifyInterval = volume.VerifyInterval,
             SuspectTakesOver = volume.SuspectTakesOver,
@@ -75,6 +81,15 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         if (volume.IsForGuest && setup.Session.IsActive)
         {
             new GuestAccess(parts, resource).Offer(volume.Disk);
+        }
+
+        if (operation.Action == ResourceAction.Start)
+        {
+            running.Secret.Start(secret);
+        }
+        else if (MayRenew(operation, resource))
+        {
+            await RenewAsync(resource, secret, peer, cancellationToken);
         }
 
         return await replication.ExecuteAsync(operation, resource, cancellationToken);
@@ -129,6 +144,27 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         await new MirrorRecord(parts.DataFolder, name).RemoveAsync(deadline);
         await new LocalPool(pool, setup.State).DestroyAsync(name, deadline);
         parts.Records.Record(name, Finding.None);
+    }
+
+    /// <summary>Not during a failover, nor in a migration, whose second primary the configuration forbids.</summary>
+    private bool MayRenew(ResourceOperation operation, DrbdResource resource) =>
+        (operation.Action == ResourceAction.Monitor || operation.Meta.GetValueOrDefault("notify_operation") == "start")
+        && setup.Session.IsActive && !resource.Volume!.Allocation.IsPending
+        && !new GuestAccess(parts, resource).IsShared;
+
+    private async Task RenewAsync(DrbdResource resource, string secret, NodeFacts? peer, CancellationToken deadline)
+    {
+        var last = replication.Resources.FirstOrDefault(one => one.Name == resource.Name)?.Last;
+        try
+        {
+            await resource.Volume!.Secret.FollowAsync(
+                secret, peer, isAlone: last?.StandingAlone.Any() ?? true,
+                connects => parts.LocalNodeOf(resource).RenewSecretAsync(configFolder, secret, connects, deadline));
+        }
+        catch (ResourceActionException e)
+        {
+            resource.Refusal = e.Message;
+        }
     }
 
     private async Task<Dictionary<string, string>> ProvideAsync(

@@ -68,7 +68,7 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
         values["net.ping-timeout"] = "30";
         // DRBD's default keeps only 50 KiB of a resync in flight.
         values["disk.c-fill-target"] = "1M";
-        // Not a secret: it keeps two volumes apart that a restored store has given one port.
+        // The agent puts the secret in its place. A driver of 0.4.0 that takes over after a downgrade uses this.
         values["shared-secret"] = Name;
         return values;
     }

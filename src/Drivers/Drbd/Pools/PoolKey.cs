@@ -1,0 +1,96 @@
+using System.Security.Cryptography;
+using Microkernel.Driver.V1;
+
+namespace Microkernel.Drivers.Drbd.Pools;
+
+/// <summary>
+/// This host's key for one pool. The two hosts report the public halves, and each derives the same secrets from them,
+/// so no secret is ever in the store or on the network (ADR 0056).
+/// </summary>
+internal sealed class PoolKey(string folder, string pool)
+{
+    /// <summary>DRBD takes at most 63 characters.</summary>
+    private const int SecretBytes = 24;
+
+    private static readonly Lock Creating = new();
+
+    private string KeyName => $"key:{pool}";
+
+    /// <summary>Unlike the key it ends with the boot, and so with a downgrade of the driver.</summary>
+    private string InUseName => $"authenticates:{pool}";
+
+    /// <summary>Creates the key if need be, and returns what the other host must know; nothing without a key.</summary>
+    public AttributeChange[] Attributes()
+    {
+        using var own = Open(creates: true);
+        if (own is null)
+        {
+            return [];
+        }
+
+        var key = Convert.ToBase64String(own.ExportSubjectPublicKeyInfo());
+        return [new() { Name = KeyName, Value = key, Lasting = true }, new() { Name = InUseName, Value = "true" }];
+    }
+
+    /// <summary>The secret of a volume. Until both hosts have keys it is the volume's name, as with 0.4.0.</summary>
+    public string SecretOf(string volume, NodeFacts? peer)
+    {
+        var reported = (peer ?? new()).Attributes;
+        var hasEarlierDriver = reported.ContainsKey($"pool:{pool}") && !reported.ContainsKey(InUseName);
+        using var own = hasEarlierDriver ? null : Open(creates: false);
+        if (own is null || !reported.TryGetValue(KeyName, out var key))
+        {
+            return volume;
+        }
+
+        using var other = ECDiffieHellman.Create();
+        other.ImportSubjectPublicKeyInfo(Convert.FromBase64String(key), out _);
+        var shared = own.DeriveRawSecretAgreement(other.PublicKey);
+        var label = System.Text.Encoding.UTF8.GetBytes($"{pool}/{volume}");
+        return Convert.ToHexStringLower(HKDF.DeriveKey(HashAlgorithmName.SHA256, shared, SecretBytes, info: label));
+    }
+
+    /// <summary>Null while a full or failing system disk takes no key. That must not stop the pool.</summary>
+    private ECDiffieHellman? Open(bool creates)
+    {
+        var path = Path.Combine(folder, $"{pool}.key");
+        try
+        {
+            lock (Creating)
+            {
+                if (creates && !File.Exists(path))
+                {
+                    Create(path);
+                }
+            }
+
+            var pem = File.ReadAllText(path);
+            var key = ECDiffieHellman.Create();
+            key.ImportFromPem(pem);
+            return key;
+        }
+        catch (IOException)
+        {
+            return null;
+        }
+    }
+
+    private void Create(string path)
+    {
+        Directory.CreateDirectory(folder);
+        using var key = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
+        var ownerOnly = new FileStreamOptions
+        {
+            Mode = FileMode.Create,
+            Access = FileAccess.Write,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        };
+        using (var draft = new FileStream(path + ".new", ownerOnly))
+        {
+            draft.Write(System.Text.Encoding.ASCII.GetBytes(key.ExportPkcs8PrivateKeyPem()));
+            draft.Flush(flushToDisk: true);
+        }
+
+        File.Move(path + ".new", path);
+    }
+}
