@@ -38,6 +38,10 @@ public static partial class SystemCalls
     [LibraryImport(C, EntryPoint = "kill", SetLastError = true)]
     public static partial int Kill(int processId, int signal);
 
+    /// <summary>getsid(2).</summary>
+    [LibraryImport(C, EntryPoint = "getsid")]
+    public static partial int SessionOf(int processId);
+
     /// <summary>geteuid(2).</summary>
     [LibraryImport(C, EntryPoint = "geteuid", SetLastError = true)]
     public static partial uint EffectiveUserId();

@@ -39,20 +39,32 @@ internal sealed partial class ChildReaper : IDisposable
         }
     }
 
-    /// <summary>Kills a child and its whole group, unless it has ended.</summary>
-    public void KillGroup(ChildProcess child)
+    /// <summary>Kills a child and its session, unless it has ended. timeout(1) makes a group of its own.</summary>
+    public void KillSession(ChildProcess child)
     {
         // Under the lock, as until a child is waited for, its number is its own.
         lock (_lock)
         {
-            if (_children.ContainsKey(child.ProcessId))
+            if (!_children.ContainsKey(child.ProcessId))
             {
-                _ = SystemCalls.Kill(-child.ProcessId, SigKill);
+                return;
+            }
+
+            _ = SystemCalls.Kill(-child.ProcessId, SigKill);
+            // A process may fork between the look and its end.
+            HashSet<int> killed = [];
+            while (ProcessesOf(child.ProcessId).Where(killed.Add).ToList() is [_, ..] found)
+            {
+                found.ForEach(id => _ = SystemCalls.Kill(id, SigKill));
             }
         }
     }
 
     public void Dispose() => _registration.Dispose();
+
+    private static IEnumerable<int> ProcessesOf(int session) => Directory.EnumerateDirectories("/proc")
+        .Select(path => int.TryParse(Path.GetFileName(path), out var id) ? id : 0)
+        .Where(id => id > 0 && SystemCalls.SessionOf(id) == session);
 
     private void Reap()
     {

@@ -4,8 +4,8 @@ namespace Microkernel.Linux;
 /// <remarks>
 /// What a program leaves running continues: it is in no group of ours, holds no file of ours but its output pipe, and
 /// nothing kills it when the program succeeds or when the driver ends. Only a program that is out of time is killed,
-/// with all of its process group. A program of a resource action is recorded on the host before it starts, and all of
-/// its session is killed when it is out of time or a signal has ended it.
+/// with all of its session. A program of a resource action is recorded on the host before it starts, and its session
+/// is also killed when a signal has ended it.
 /// </remarks>
 public static class Tool
 {
@@ -14,7 +14,7 @@ public static class Tool
 
     /// <summary>Runs a program to its end.</summary>
     /// <param name="run">What to run.</param>
-    /// <param name="deadline">Fires when its time is up; the process group is then killed.</param>
+    /// <param name="deadline">Fires when its time is up; the session is then killed.</param>
     /// <exception cref="ToolStartException">The program is not there or may not be run.</exception>
     public static async Task<ToolResult> RunAsync(ToolRun run, CancellationToken deadline)
     {
@@ -101,7 +101,7 @@ public static class Tool
             // Below.
         }
         recorded?.Kill();
-        ChildReaper.Shared.KillGroup(child);
+        ChildReaper.Shared.KillSession(child);
         try
         {
             return (true, await child.Exited.WaitAsync(DeathTimeout, CancellationToken.None));

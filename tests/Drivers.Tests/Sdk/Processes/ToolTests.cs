@@ -110,16 +110,19 @@ public sealed class ToolTests : IDisposable
         Assert.Contains("No such file", refusal.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Run_OutOfTime_KillsTheWholeGroup()
+    [Theory]
+    [InlineData("")]
+    [InlineData("timeout 600")]
+    public async Task Run_OutOfTime_KillsItsChildrenInAnyGroup(string wrapper)
     {
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(Cancel);
         var file = _folder.File("pids");
+        var note = $"echo $$ > {file}.new; mv {file}.new {file}; exec sleep 600";
         var running = Tool.RunAsync(
             new ToolRun
             {
                 Path = "/bin/sh",
-                Arguments = ["-c", $"sleep 600 & echo $! > {file}.new; echo begun; mv {file}.new {file}; sleep 601"],
+                Arguments = ["-c", $"echo begun; {wrapper} sh -c '{note}' & sleep 601"],
             },
             deadline.Token);
         await Eventually.TrueAsync(() => File.Exists(file), "the script has begun");
