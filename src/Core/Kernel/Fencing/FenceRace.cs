@@ -37,8 +37,8 @@ internal static class FenceRace
         TimeSpan.FromSeconds(3) + (3 * level.Devices.Max(step => LastAnswer(snapshot, step)));
 
     /// <summary>How long a node sends nothing after a device's outage. The loser lets the winner go first.</summary>
-    public static TimeSpan OutageWait(ClusterSnapshot snapshot, string self, string other) =>
-        PortSpread + (Yields(snapshot, self, other) ? TimeToLand(snapshot, self) + NoticeSpread : TimeSpan.Zero);
+    public static TimeSpan OutageWait(ClusterSnapshot snapshot, string self, string other, bool trustsTests) =>
+        PortSpread + (Yields(snapshot, self, other) ? TimeToLand(snapshot, self, trustsTests) + NoticeSpread : default);
 
     /// <summary>
     /// How long after a device has answered the other node must have been heard, if a network has just returned. Linux
@@ -69,16 +69,19 @@ internal static class FenceRace
     /// may need its whole timeout.
     /// </summary>
     public static TimeSpan TimeToAct(ClusterSnapshot snapshot, string node) =>
-        Waits.Longest(UntestedTimeouts(snapshot, node), TimeAfterAgents(snapshot, node));
+        UntestedSteps(snapshot, node, trustsTests: true).Select(steps => TimeoutOf(snapshot, steps))
+            .Append(TimeAfterAgents(snapshot, node)).Max();
 
     /// <summary>
     /// How long after the beginning of a turn its agents against a node are ended. An agent repeats its request until
     /// the device can be reached, so only its end bounds when the request is accepted.
     /// </summary>
-    public static TimeSpan TimeToSend(ClusterSnapshot snapshot, string node)
+    public static TimeSpan TimeToSend(ClusterSnapshot snapshot, string node, bool trustsTests = true)
     {
-        var untested = UntestedTimeouts(snapshot, node) - TimeAfterAgents(snapshot, node);
-        var needed = Slack(snapshot, node) + Waits.Longest(Measured(snapshot, node), untested);
+        // Only a device that reports the power can be asked for the outcome after its agent has ended.
+        var timeouts = UntestedSteps(snapshot, node, trustsTests).Select(steps => TimeoutOf(snapshot, steps)
+            - (steps.All(step => FenceTrust.RestsOnPower(snapshot, step)) ? TimeAfterAgents(snapshot, node) : default));
+        var needed = Slack(snapshot, node) + timeouts.Append(Measured(snapshot, node)).Max();
         var least = SlowToAccept + (3 * TimeToAnswer(snapshot, node));
         return Waits.Longest(needed, least) + DelaysWithinTurn(snapshot, node);
     }
@@ -92,8 +95,8 @@ internal static class FenceRace
         Waits.Longest(SlowToAct, Measured(snapshot, node));
 
     /// <summary>How long after the beginning of the other's turn its request must have switched a node off.</summary>
-    public static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node) =>
-        Skew + TimeToSend(snapshot, node) + TimeAfterAgents(snapshot, node);
+    public static TimeSpan TimeToLand(ClusterSnapshot snapshot, string node, bool trustsTests = true) =>
+        Skew + TimeToSend(snapshot, node, trustsTests) + TimeAfterAgents(snapshot, node);
 
     /// <summary>How much later than the other a node fences by the declared delays.</summary>
     public static TimeSpan Handicap(ClusterSnapshot snapshot, string self, string other) =>
@@ -106,17 +109,18 @@ internal static class FenceRace
     private static TimeSpan Measured(ClusterSnapshot snapshot, string node) =>
         FenceTrust.SlowestFencing(snapshot, node) * 1.25;
 
-    /// <summary>The timeouts of the devices that have never switched a node off, in the level that has most.</summary>
-    private static TimeSpan UntestedTimeouts(ClusterSnapshot snapshot, string node)
+    /// <summary>For each level of a node, the steps that have never switched it off, or count as such.</summary>
+    private static IEnumerable<List<V1.FencingStep>> UntestedSteps(
+        ClusterSnapshot snapshot, string node, bool trustsTests)
     {
-        var measured = FenceTrust.LastWorked(snapshot, node)?.Targets ?? [];
+        var measured = (trustsTests ? FenceTrust.LastWorked(snapshot, node) : null)?.Targets ?? [];
         bool IsUntested(V1.FencingStep step) => !WatchdogFence.IsDevice(snapshot, step.Device)
             && !measured.Contains(FenceTrust.KeyOf(snapshot, node, step));
-        return snapshot.FencingLevelsOf(node)
-            .Select(level => level.FencingLevel.Devices.Where(IsUntested)
-                .Aggregate(TimeSpan.Zero, (sum, step) => sum + FencingTimeouts.Of(snapshot, step).Timeout))
-            .DefaultIfEmpty().Max();
+        return snapshot.FencingLevelsOf(node).Select(level => level.FencingLevel.Devices.Where(IsUntested).ToList());
     }
+
+    private static TimeSpan TimeoutOf(ClusterSnapshot snapshot, IEnumerable<V1.FencingStep> steps) =>
+        steps.Aggregate(TimeSpan.Zero, (sum, step) => sum + FencingTimeouts.Of(snapshot, step).Timeout);
 
     private static TimeSpan FirstDelay(ClusterSnapshot snapshot, string node) =>
         FencingLevels.StepsOf(snapshot, node).FirstOrDefault() is { } step

@@ -18,21 +18,49 @@ namespace Microkernel.Kernel.Fencing;
 internal sealed record FenceTurns(
     TimeSpan First, TimeSpan Round, TimeSpan Slack, TimeSpan Sending, bool IsIdle, TimeSpan OthersEnd)
 {
+    /// <summary>Within these, each node has had a turn that it would use, even after the restart of a switch.</summary>
+    private const int QuickRounds = 3;
+
+    /// <summary>The turns after the quick rounds, long enough for a device that is slower than in its test.</summary>
+    public FenceTurns? Later { get; private init; }
+
+    /// <inheritdoc cref="FenceRace.OutageWait"/>
+    public TimeSpan OutageWait { get; private init; }
+
     /// <summary>The turn of a node that has found nothing out about the other.</summary>
     public TimeSpan Usual => IsIdle ? First + Round : First;
 
     public static FenceTurns Of(ClusterSnapshot snapshot, string self, string other)
     {
-        var exposure = FenceRace.TimeToLand(snapshot, self);
+        var quick = Of(snapshot, self, other, trustsTests: true);
+        var slow = Of(snapshot, self, other, trustsTests: false);
+        return quick with { Later = slow with { First = slow.First + (QuickRounds * quick.Round) } };
+    }
+
+    /// <summary>The first of its turns that begins no earlier than a time, and that it can still use.</summary>
+    public Turn Next(TimeSpan earliest, TimeSpan elapsed, TimeSpan? outageEnd = null)
+    {
+        var allowed = Waits.Longest(earliest, outageEnd + OutageWait ?? earliest);
+        var skipped = Math.Max(0, Math.Ceiling((Waits.Longest(allowed, elapsed - Slack) - First) / Round));
+        var untilBeginning = First + (skipped * Round) - elapsed;
+        return skipped >= QuickRounds && Later is not null
+            ? Later.Next(earliest, elapsed, outageEnd)
+            : new(Waits.Longest(untilBeginning, TimeSpan.Zero), UntilAgentsEnd: untilBeginning + Sending);
+    }
+
+    private static FenceTurns Of(ClusterSnapshot snapshot, string self, string other, bool trustsTests)
+    {
+        var exposure = FenceRace.TimeToLand(snapshot, self, trustsTests);
         var handicap = FenceRace.Handicap(snapshot, self, other);
-        var turn = Waits.Longest(exposure, FenceRace.TimeToLand(snapshot, other));
+        var turn = Waits.Longest(exposure, FenceRace.TimeToLand(snapshot, other, trustsTests));
         var round = turn + Waits.Longest(turn, handicap.Duration());
         var declared = FenceRace.Declared(snapshot, self, other);
         var slack = FenceRace.Slack(snapshot, other);
-        var sending = FenceRace.TimeToSend(snapshot, other);
+        var sending = FenceRace.TimeToSend(snapshot, other, trustsTests);
+        var wait = FenceRace.OutageWait(snapshot, self, other, trustsTests);
         if (!snapshot.FencingLevelsOf(self).Any())
         {
-            return new(declared, round, slack, sending, IsIdle: false, OthersEnd: TimeSpan.Zero);
+            return new(declared, round, slack, sending, IsIdle: false, OthersEnd: TimeSpan.Zero) { OutageWait = wait };
         }
 
         var isIdle = GoesAheadAsIdle(snapshot, self, other);
@@ -41,15 +69,7 @@ internal sealed record FenceTurns(
             : FenceRace.Yields(snapshot, self, other) ? declared + Waits.Longest(exposure - handicap, TimeSpan.Zero)
             : declared;
         var start = declared - Waits.Longest(handicap, TimeSpan.Zero);
-        return new(first, round, slack, sending, isIdle, OthersEnd: start + round + exposure);
-    }
-
-    /// <summary>The first of its turns that begins no earlier than a time, and that it can still use.</summary>
-    public Turn Next(TimeSpan earliest, TimeSpan elapsed)
-    {
-        var skipped = Math.Max(0, Math.Ceiling((Waits.Longest(earliest, elapsed - Slack) - First) / Round));
-        var untilBeginning = First + (skipped * Round) - elapsed;
-        return new(Waits.Longest(untilBeginning, TimeSpan.Zero), UntilAgentsEnd: untilBeginning + Sending);
+        return new(first, round, slack, sending, isIdle, OthersEnd: start + round + exposure) { OutageWait = wait };
     }
 
     private static bool GoesAheadAsIdle(ClusterSnapshot snapshot, string node, string other) =>

@@ -141,6 +141,7 @@ internal sealed class FencingLevels(
         if (!verified && IsTurnOver(request) && request.Decision is FencingTurn ended
             && await ended.LandsAsync(snapshot, level.FencingLevel, ct))
         {
+            times.SeeOff(request.Node);
             // Only the answer to an "off" is proof, and that can no longer hit a running host.
             verified = await UseDevicesAsync(snapshot, request with { AgentsEnd = null }, level, Power.Off, shots, ct);
         }
@@ -166,7 +167,7 @@ internal sealed class FencingLevels(
             verified = await TryDeviceAsync(snapshot, request, level, index, seen, used, ct);
             if (verified && !used[^1].Advisory && request.Decision is not null)
             {
-                // A host is not left running on one of its power supplies.
+                // A host that returns now is not spared: it would run on one of its power supplies.
                 request = request with { Decision = null, IsWanted = null };
             }
         }

@@ -30,6 +30,9 @@ internal sealed class FencingTurn(
     /// <summary>When the devices returned from an outage.</summary>
     private TimeSpan? _regainedAt = earlier is { HasExpired: false } ? earlier._regainedAt : null;
 
+    /// <summary>Whether the last answer was late. A device whose next one is late too is slow, and not back.</summary>
+    private bool _wasLate = earlier?._wasLate ?? false;
+
     public TimeSpan WaitLeft => _waitsUntil - Time.Uptime();
 
     /// <summary>The uptime at which the agents of the level that may now be used must end; null for never.</summary>
@@ -72,9 +75,10 @@ internal sealed class FencingTurn(
             var missed = Waits.Longest(_regainedAt ?? counted, beginning ?? counted) - counted;
             var (length, untilEnd) = next(new(sign, reach, now - counted - FenceRace.LastLook(snapshot), missed));
             Announce(level.Node, length);
-            var lookTime = TimeSpan.FromTicks(
-                Math.Min((now - lookBegan).Ticks, FenceRace.LongestAnswer(snapshot, level).Ticks));
-            if (length <= lookTime + WatchInterval)
+            var lookTime = now - lookBegan;
+            var isLookFresh = length - WatchInterval <= lookTime
+                && length - WatchInterval <= FenceRace.LongestAnswer(snapshot, level);
+            if (isLookFresh)
             {
                 AgentsEnd = now + untilEnd;
                 await DelayAsync(length, ct);
@@ -138,6 +142,7 @@ internal sealed class FencingTurn(
         if (answer.Power == Power.Unknown)
         {
             _unanswered.Add(level);
+            _wasLate = false;
             return (answer, RivalSign.None, DeviceReach.Unclear);
         }
 
@@ -148,11 +153,13 @@ internal sealed class FencingTurn(
         }
 
         // A device that answers as soon as its password is corrected was not out of reach.
-        if (_askedAt - Waits.Longest(since, power.CorrectedAt) > FenceRace.LongestAnswer(snapshot, level))
+        var isLate = _askedAt - Waits.Longest(since, power.CorrectedAt) > FenceRace.LongestAnswer(snapshot, level);
+        if (isLate && !(_wasLate && _regainedAt is not null))
         {
             _regainedAt = _askedAt;
         }
 
+        _wasLate = isLate;
         var wasPrompt = _askedAt - began <= FenceRace.PromptAnswer(snapshot, level);
         var sign = await (wasPrompt && listening is not null ? listening : ListenAsync(snapshot, level.Node, ct));
         var reach = _regainedAt is not null ? DeviceReach.Regained
@@ -201,6 +208,7 @@ internal sealed class FencingTurn(
             }
 
             took = Time.Uptime() - began;
+            _wasLate = took > FenceRace.PromptAnswer(snapshot, level);
         }
 
         return false;

@@ -10,6 +10,7 @@ namespace Microkernel.Kernel.Fencing;
 internal sealed class SwitchingTimes(PeerTable peers, TimeProvider time)
 {
     private readonly Dictionary<string, (long SentAt, TimeSpan Limit)> _running = [];
+    private readonly Dictionary<string, TimeSpan?> _seenOffAfter = [];
 
     /// <summary>A request is sent, which has an answer within a limit.</summary>
     public void Begin(string node, bool isReportedOn, TimeSpan limit)
@@ -20,10 +21,13 @@ internal sealed class SwitchingTimes(PeerTable peers, TimeProvider time)
         }
     }
 
+    /// <summary>The level says "off". The request that is repeated for the proof does not count.</summary>
+    public void SeeOff(string node) => _seenOffAfter[node] = Elapsed(node);
+
     /// <summary>Returns the time since the first request; null if the node was not known to be on then.</summary>
     public TimeSpan? End(string node)
     {
-        var elapsed = Elapsed(node);
+        var elapsed = _seenOffAfter.Remove(node, out var seen) ? seen : Elapsed(node);
         _running.Remove(node);
         return elapsed;
     }

@@ -167,12 +167,8 @@ internal static class TakeoverPolicy
         var earliest = mayBeHit || mayDisagree || input.BeginsLate ? turns.OthersEnd
             : (evidence, look.Reach) is (RivalSign.Gone, DeviceReach.Steady) ? turns.First
             : turns.Usual;
-        if (look.Reach == DeviceReach.Regained)
-        {
-            earliest = Waits.Longest(earliest, FenceRace.OutageWait(snapshot, self, other));
-        }
-
-        return turns.Next(look.Missed + earliest, look.Elapsed);
+        TimeSpan? outageEnd = look.Reach == DeviceReach.Regained ? look.Missed : null;
+        return turns.Next(look.Missed + earliest, look.Elapsed, outageEnd);
     }
 
     /// <summary>The other does not fence a node in maintenance, which would thus win every cut.</summary>

@@ -54,7 +54,7 @@ internal sealed partial class TwoNodeTakeover(
         : input.MayOutlastWatchdog && arbitrated.TimeLeft is { Ticks: > 0 } left
             ? (input.Other,
                 $"it holds the arbiter's lease, and waits {Math.Ceiling(left.TotalSeconds)} s more for the watchdog of {input.Other}")
-        : _failure is not null && _lastTurn?.WaitLeft is { Ticks: > 0 } turn
+        : _lastTurn?.WaitLeft is { Ticks: > 0 } turn
             ? (input.Other, $"it fences in {Math.Ceiling(turn.TotalSeconds)} s, so that not both are switched off")
         : _failure is { } failure ? (input.Other, $"fencing failed: {failure.Problem}")
         : _lastTurn?.Overdue(input.Snapshot) is { } device ? (input.Other, $"{device} does not answer")

@@ -21,6 +21,9 @@ internal sealed class SimulatedBoards(ClusterWorld world)
     /// <summary>How long the login at a host's board takes, before any action.</summary>
     public Dictionary<string, int> LoginMs { get; } = [];
 
+    /// <summary>How long each board takes to accept an "off". An agent that ends earlier has sent nothing.</summary>
+    public int AcceptsAfterMs { get; set; }
+
     /// <summary>The hosts that reach no board.</summary>
     public HashSet<SimulatedHost> Unplugged { get; } = [];
 
@@ -126,6 +129,11 @@ internal sealed class SimulatedBoards(ClusterWorld world)
         {
             await Task.Delay(TimeSpan.FromMilliseconds(ms), time, ct);
             throw new TimeoutException();
+        }
+
+        if (AcceptsAfterMs > 0)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(AcceptsAfterMs), time, ct);
         }
 
         if (IsOn(target))

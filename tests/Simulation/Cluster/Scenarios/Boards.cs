@@ -77,7 +77,8 @@ internal static class Boards
         script.Wait(script.World.HazardRandom.Next(3, 400));
         boards.Unplugged.Clear();
 
-        script.Throughout(180, () => serving.HasPower);
+        // A minute, up to a long round until its turn, and then the board and the starts.
+        script.Throughout(60 + 126 + 37, () => serving.HasPower);
         Expect(RunsAll(serving));
     }
 

@@ -86,6 +86,28 @@ internal static class Turns
     }
 
     [Scenario(2)]
+    public static void Boards_AcceptFarLaterThanInTheirTests_OneHostIsFencedAtLast(Script script)
+    {
+        var (boards, _, loser) = Boards.Install(script);
+        boards.AcceptsAfterMs = script.World.HazardRandom.Next(14_000, 38_000);
+
+        script.Isolate(loser);
+
+        ExpectOneFencing(script);
+    }
+
+    [Scenario(2)]
+    public static void Boards_AnswerEveryQuestionSlowly_OneHostIsFencedAtLast(Script script)
+    {
+        var (boards, winner, loser) = Boards.Install(script);
+        boards.LoginMs[winner.Name] = boards.LoginMs[loser.Name] = script.World.HazardRandom.Next(11_000, 19_000);
+
+        script.Isolate(loser);
+
+        ExpectOneFencing(script);
+    }
+
+    [Scenario(2)]
     public static void Board_WasSlowOnce_IsMeasuredAgainByATest(Script script)
     {
         var (boards, winner, loser) = Boards.Install(script);
