@@ -9,7 +9,8 @@ namespace Microkernel;
 /// audit trail records changed objects in full as long as they fit into the same transaction, and otherwise only their
 /// names. All keys with their history may take as much memory as the setting <c>store-quota</c> allows. The objects
 /// may take a quarter of that. The audit trail, the events, the incidents and the fencing history keep at most a
-/// sixteenth each, and drop their oldest records. What is recorded about an object is deleted a minute after it.
+/// sixteenth each, and drop their oldest records. What is recorded about an object is deleted a minute after it,
+/// except for node attributes, which its agent has to delete.
 /// </remarks>
 public static class Limits
 {
@@ -93,7 +94,7 @@ public static class Limits
 
     /// <summary>
     /// Bytes of the attributes that one driver and its agents set on one node, with 128 more for each. Further ones are
-    /// logged and dropped. Promotion scores and the other reports about declared resources do not count.
+    /// dropped (MK-ATTRIBUTES-FULL). Promotion scores and other reports about declared resources do not count.
     /// </summary>
     public const int AttributesBytes = MiB;
 

@@ -67,8 +67,29 @@ public sealed class AttributeWriterTests
         await attributes.FlushAsync(Cancellation);
 
         var stored = state.Tracker.Current.Attributes;
+        Assert.Equal([("a", "ocf")], new AttributeRoom(state.Tracker.Current).Filling);
         Assert.Equal(9, stored.Values.Count(record => record.Driver == "ocf"));
         Assert.Equal(("done", tenth), (stored[new("a", "backup-0")].Value, stored[new("a", "disk")].Value));
+    }
+
+    [Theory]
+    [InlineData(5, true)]
+    [InlineData(5000, false)]
+    public async Task Change_AtTheLimit_NeverLeavesTheOldValue(int length, bool isStored)
+    {
+        await using var state = await TestState.StartAsync();
+        var attributes = new AttributeWriter(
+            state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
+            new StateWriter(state.Store, state.Tracker), state.Self, NullLogger<AttributeWriter>.Instance);
+        var rest = new string('x', Limits.AttributesBytes - (2 * 128) - "syncokrest".Length);
+        attributes.Take("ocf", [new() { Name = "sync", Value = "ok" }, new() { Name = "rest", Value = rest }]);
+        await attributes.FlushAsync(Cancellation);
+
+        attributes.Take("ocf", [new() { Name = "sync", Value = new string('n', length) }]);
+        await attributes.FlushAsync(Cancellation);
+
+        var stored = state.Tracker.Current.Attributes.GetValueOrDefault(new("a", "sync"));
+        Assert.Equal(isStored ? length : null, stored?.Value.Length);
     }
 
     public class SlowStore : DispatchProxy

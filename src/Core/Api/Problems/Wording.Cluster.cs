@@ -70,6 +70,11 @@ internal static partial class Wording
             "Delete the keys that a client no longer needs, or raise store-quota on each node. "
             + "'mkctl explain MK-STORE-FULL' shows how to find them.");
 
+    public static Problem AttributesFilling(string node, string driver) =>
+        ProblemKind.AttributesFull.About("Node", node,
+            $"The attributes of driver {driver} on {node} are near their limit, beyond which new ones are dropped.",
+            "Find the agent that sets so many or such long ones: mkctl status -o json");
+
     public static Problem EtcdFull(string cluster, string reason) =>
         ProblemKind.Store.About("Cluster", cluster,
             $"The external etcd is full and refuses writes: {reason}. Nothing can be started, moved or configured.",

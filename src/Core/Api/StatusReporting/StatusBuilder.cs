@@ -94,6 +94,8 @@ internal sealed class StatusBuilder(
             response.Problems.Add(Wording.StoreFilling(response.Cluster, space));
         }
 
+        response.Problems.Add(
+            new AttributeRoom(snapshot).Filling.Select(full => Wording.AttributesFilling(full.Node, full.Driver)));
         if (view.Takeover is ({ } other, { } reason, { } continuesByItself, { } hasAll))
         {
             var isHeard = peers.Find(other)?.Change.State == PeerState.Heard;

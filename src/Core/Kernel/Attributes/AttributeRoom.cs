@@ -16,13 +16,23 @@ internal sealed class AttributeRoom(ClusterSnapshot snapshot)
         .AggregateBy(row => (row.Key.Node, row.Value.Driver), 0L, (sum, row) => sum + BytesOf(row.Key, row.Value.Value))
         .ToDictionary();
 
-    /// <summary>Takes the room for a new value; false if there is none. What does not grow always has room.</summary>
+    /// <summary>The drivers that have used four fifths of their room on a node.</summary>
+    public IEnumerable<(string Node, string Driver)> Filling =>
+        Used.Where(one => one.Value > Limits.AttributesBytes * 0.8).Select(one => one.Key).Order();
+
+    /// <summary>Takes the room for a new value; false if there is none. A short one can replace any other.</summary>
     public bool TryTake(AttributeOfNode at, string driver, string value)
     {
-        var growth = BytesOf(at, value) - BytesOf(at, snapshot.Attributes.GetValueOrDefault(at)?.Value ?? "");
-        if (growth <= 0 || IsOfResource(at))
+        var old = snapshot.Attributes.GetValueOrDefault(at)?.Value;
+        var growth = BytesOf(at, value) - BytesOf(at, old ?? "");
+        if (growth <= 0 || (old is not null && value.Length <= RowBytes))
         {
-            return growth <= 0 || value.Length <= Limits.TextCharacters;
+            return true;
+        }
+
+        if (IsOfResource(at))
+        {
+            return value.Length <= Limits.TextCharacters;
         }
 
         var used = Used.GetValueOrDefault((at.Node, driver)) + growth;

@@ -102,7 +102,9 @@ internal sealed partial class AttributeWriter(
         var room = new AttributeRoom(tracker.Current);
         var dropped = _unwritten.Where(one => !room.TryTake(one.Key, one.Value.Driver, one.Value.Change.Value))
             .ToList();
-        dropped.ForEach(one => _unwritten.Remove(one.Key));
+        // The old value is no longer true.
+        dropped.ForEach(one =>
+            _unwritten[one.Key] = one.Value with { Change = new(one.Value.Change) { Value = "" } });
         if (dropped is [var (at, update), ..])
         {
             LogNoRoom(logger, dropped.Count, at.Name, at.Node, update.Driver);

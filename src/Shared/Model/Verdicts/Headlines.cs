@@ -13,6 +13,7 @@ public static class Headlines
         ["MK-ARBITER"] = "Arbiter % is not in use",
         ["MK-ARBITER-DISK"] = "Arbiter % has lost a disk",
         ["MK-ARRAY-DEGRADED"] = "% lacks a leg",
+        ["MK-ATTRIBUTES-FULL"] = "% has too many attributes",
         ["MK-BACKUP"] = "% has missed a backup",
         ["MK-BOND-DEGRADED"] = "% has lost a link",
         ["MK-CANNOT-JOIN"] = "% is on but cannot join",
