@@ -69,6 +69,12 @@ public sealed class ClusterTests(ITestOutputHelper output)
     public async Task Core_RestartsWhileItsStorageIsFenced_IsNotLetInAgain() =>
         Assert.Equal(0, await SimulateAsync("--first", "2100507", "--seeds", "1"));
 
+    [Theory]
+    [InlineData("3100855")]
+    [InlineData("3101259")]
+    public async Task Node_FencedWhileItIsBeingUnfenced_DoesNotGetItsStorageBack(string seed) =>
+        Assert.Equal(0, await SimulateAsync("--first", seed, "--seeds", "1"));
+
     [Fact]
     public async Task Node_WhoseFencingAnEarlierLeaderLeftUnfinished_IsUnfencedAfterIt() => Assert.Equal(
         0, await SimulateAsync("--hazards", "StorageFencing,LostPidFiles", "--first", "2200014", "--seeds", "1"));

@@ -14,6 +14,9 @@ internal sealed class FenceDeviceDispatcher(
     FenceDeviceClient deviceClient, WatchdogFence watchdog, UnfencedDevices unfenced, INodeClients nodes,
     DeviceCredibility credibility, NodeIdentity self, TimeProvider time)
 {
+    /// <summary>By node. Its "on" runs on the node itself, and must not overtake an "off" that runs here.</summary>
+    private readonly Dictionary<string, FifoLock> _storageActions = [];
+
     /// <summary>Switches a node off or on by a step of a level. A failure is a result, never an exception.</summary>
     /// <remarks>Unless the caller names a node, the agent runs on this one or, without a driver, on another.</remarks>
     public async Task<FenceShot> RunAsync(
@@ -21,6 +24,10 @@ internal sealed class FenceDeviceDispatcher(
         CancellationToken ct, string? by = null, bool expires = false, TimeSpan? until = null)
     {
         var step = level.FencingLevel.Devices[index];
+        _storageActions.TryAdd(target, new FifoLock());
+        using var turn = UnfencingPolicy.IsNeeded(snapshot, step.Device)
+            ? await _storageActions[target].EnterAsync(ct)
+            : null;
         var isWatchdog = WatchdogFence.IsDevice(snapshot, step.Device);
         by ??= isWatchdog || deviceClient.IsAvailable ? self.Node : HelperOf(snapshot, target);
         var token = leader.Next();

@@ -24,9 +24,7 @@ internal sealed partial class Unfencer(
     {
         foreach (var (node, report) in snapshot.Reports)
         {
-            // Its "on" could land after the fencing's "off", and give the storage back to what still runs there.
-            var isBeingFenced = fencing.IsBeingFenced(node) || inFlight.MayHit(node);
-            var isDue = !report.Left && !isBeingFenced && !UnfencingPolicy.MustReboot(snapshot, node)
+            var isDue = !report.Left && !IsBeingFenced(node) && !UnfencingPolicy.MustReboot(snapshot, node)
                 && UnfencingPolicy.Missing(snapshot, node).Any();
             if (isDue && (node == self.Node || peers.Find(node)?.Change.State == PeerState.Heard) && _busy.Add(node))
             {
@@ -34,6 +32,9 @@ internal sealed partial class Unfencer(
             }
         }
     }
+
+    /// <summary>An "on" after the fencing's "off" would give the storage back to what still runs there.</summary>
+    private bool IsBeingFenced(string node) => fencing.IsBeingFenced(node) || inFlight.MayHit(node);
 
     private async Task UnfenceAsync(ClusterSnapshot snapshot, string node, CancellationToken ct)
     {
@@ -44,7 +45,7 @@ internal sealed partial class Unfencer(
             {
                 foreach (var (index, step) in level.FencingLevel.Devices.Index())
                 {
-                    if (missing.Remove(step.Device))
+                    if (missing.Remove(step.Device) && !IsBeingFenced(node))
                     {
                         Report(await devices.RunAsync(snapshot, node, level, index, powerOn: true, leader, ct, node));
                     }
