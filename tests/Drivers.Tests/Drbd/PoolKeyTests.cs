@@ -32,6 +32,33 @@ public sealed class PoolKeyTests : IDisposable
     }
 
     [Theory]
+    [InlineData("")]
+    [InlineData("-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n")]
+    public void Key_IsDamaged_FailsNoOperationAndIsReplaced(string damaged)
+    {
+        var (earlier, peer) = (Facts("n1"), Facts("n2"));
+        File.WriteAllText(_folder.File("n1/fast.key"), damaged);
+
+        Assert.Equal("data", KeyOn("n1").SecretOf("data", peer));
+
+        var own = Facts("n1");
+        Assert.NotEqual(earlier, own);
+        Assert.Equal(KeyOn("n2").SecretOf("data", own), KeyOn("n1").SecretOf("data", peer));
+    }
+
+    [Theory]
+    [InlineData("not base 64")]
+    [InlineData("AAAA")]
+    public void KeyOfThePeer_IsDamaged_FailsNoOperation(string damaged)
+    {
+        Facts("n1");
+        var peer = Facts("n2");
+        peer.Attributes["key:fast"] = damaged;
+
+        Assert.Equal("data", KeyOn("n1").SecretOf("data", peer));
+    }
+
+    [Theory]
     [InlineData("", true)]
     [InlineData("pool:fast", true)]
     [InlineData("pool:fast key:fast", true)]

@@ -38,13 +38,14 @@ internal sealed class PoolKey(string folder, string pool)
         var reported = (peer ?? new()).Attributes;
         var hasEarlierDriver = reported.ContainsKey($"pool:{pool}") && !reported.ContainsKey(InUseName);
         using var own = hasEarlierDriver ? null : Open(creates: false);
-        if (own is null || !reported.TryGetValue(KeyName, out var key))
+        using var other = reported.TryGetValue(KeyName, out var text)
+            ? Parse(key => key.ImportSubjectPublicKeyInfo(Convert.FromBase64String(text), out _))
+            : null;
+        if (own is null || other is null)
         {
             return volume;
         }
 
-        using var other = ECDiffieHellman.Create();
-        other.ImportSubjectPublicKeyInfo(Convert.FromBase64String(key), out _);
         var shared = own.DeriveRawSecretAgreement(other.PublicKey);
         var label = System.Text.Encoding.UTF8.GetBytes($"{pool}/{volume}");
         return Convert.ToHexStringLower(HKDF.DeriveKey(HashAlgorithmName.SHA256, shared, SecretBytes, info: label));
@@ -58,16 +59,9 @@ internal sealed class PoolKey(string folder, string pool)
         {
             lock (Creating)
             {
-                if (creates && !File.Exists(path))
-                {
-                    Create(path);
-                }
+                var stored = File.Exists(path) ? Parse(key => key.ImportFromPem(File.ReadAllText(path))) : null;
+                return stored ?? (creates ? Create(path) : null);
             }
-
-            var pem = File.ReadAllText(path);
-            var key = ECDiffieHellman.Create();
-            key.ImportFromPem(pem);
-            return key;
         }
         catch (IOException)
         {
@@ -75,10 +69,26 @@ internal sealed class PoolKey(string folder, string pool)
         }
     }
 
-    private void Create(string path)
+    /// <summary>A damaged key counts as none, or each operation on the pool's volumes would fail, even a stop.</summary>
+    private static ECDiffieHellman? Parse(Action<ECDiffieHellman> import)
+    {
+        var key = ECDiffieHellman.Create();
+        try
+        {
+            import(key);
+            return key;
+        }
+        catch (Exception e) when (e is CryptographicException or ArgumentException or FormatException)
+        {
+            key.Dispose();
+            return null;
+        }
+    }
+
+    private ECDiffieHellman Create(string path)
     {
         Directory.CreateDirectory(folder);
-        using var key = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
+        var key = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
         var ownerOnly = new FileStreamOptions
         {
             Mode = FileMode.Create,
@@ -91,6 +101,7 @@ internal sealed class PoolKey(string folder, string pool)
             draft.Flush(flushToDisk: true);
         }
 
-        File.Move(path + ".new", path);
+        File.Move(path + ".new", path, overwrite: true);
+        return key;
     }
 }
