@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Microkernel.EndToEnd.Machines;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
+using Microkernel.EndToEnd.UserMode;
 
 namespace Microkernel.EndToEnd.Hosts;
 
@@ -11,12 +12,17 @@ namespace Microkernel.EndToEnd.Hosts;
 public sealed class VirtualMachine : Host
 {
     private static readonly TimeSpan BootTimeout = TimeSpan.FromMinutes(8);
+    private readonly Lab _lab;
     private readonly GuestAgent _agent;
     private readonly string _monitor;
 
     internal VirtualMachine(Lab lab, HostSpec spec)
-        : base(lab, spec) => (_agent, _monitor) = (
-            new GuestAgent(lab.SocketOf(this, MachineHome.AgentSocket)), lab.SocketOf(this, MachineHome.MonitorSocket));
+        : base(lab, spec)
+    {
+        _lab = lab;
+        _agent = new GuestAgent(lab.SocketOf(this, MachineHome.AgentSocket));
+        _monitor = lab.SocketOf(this, MachineHome.MonitorSocket);
+    }
 
     /// <inheritdoc/>
     public override async Task TurnOnAsync(CancellationToken cancellationToken = default)
@@ -27,13 +33,19 @@ public sealed class VirtualMachine : Host
 
     /// <summary>Waits until it has booted, no matter who has switched it on.</summary>
     /// <exception cref="TimeoutException">It does not come up.</exception>
-    public Task WaitUntilUpAsync(CancellationToken cancellationToken = default) =>
-        _agent.WaitAsync(BootTimeout, cancellationToken);
+    public Task WaitUntilUpAsync(CancellationToken cancellationToken = default) => Spec.Machine!.IsUserMode
+        ? UserModeShell.WaitUntilUpAsync(_lab, Spec, cancellationToken)
+        : _agent.WaitAsync(BootTimeout, cancellationToken);
 
     /// <inheritdoc/>
     public override async Task<CommandResult> ExecuteAsync(
         IReadOnlyList<string> line, TimeSpan? timeout = null, CancellationToken cancellationToken = default)
     {
+        if (Spec.Machine!.IsUserMode)
+        {
+            return await UserModeShell.ExecuteAsync(_lab, Spec, line, timeout, cancellationToken);
+        }
+
         var result = await _agent.ExecuteAsync(line, null, timeout ?? Command.DefaultTimeout, cancellationToken);
         return result with { Line = $"{Name}: {result.Line}" };
     }

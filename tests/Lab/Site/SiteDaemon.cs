@@ -4,6 +4,7 @@ using System.Text.Json;
 using Microkernel.EndToEnd.Power;
 using Microkernel.EndToEnd.Systemd;
 using Microkernel.EndToEnd.Topology;
+using Microkernel.EndToEnd.UserMode;
 
 namespace Microkernel.EndToEnd.Site;
 
@@ -66,6 +67,7 @@ public static class SiteDaemon
     private static IChassis ChassisOf(HostSpec host, LabTopology topology) => host switch
     {
         { HasSystemd: true, Machine: null } => new ContainerChassis(host, topology, Environment.CurrentDirectory),
+        { Machine.IsUserMode: true } => new UserModeChassis(host, topology, Environment.CurrentDirectory),
         { HasSystemd: true } => new SystemdMachineChassis(host, topology, Environment.CurrentDirectory),
         { Machine: null } => new Chassis(host, topology, Environment.CurrentDirectory),
         _ => new MachineChassis(host, topology, Environment.CurrentDirectory),

@@ -84,7 +84,7 @@ public static class Switch
         return host.Networks.Select(host.PortOn).Where(present.Contains);
     }
 
-    private static async Task IpAsync(IReadOnlyList<string> commands, CancellationToken cancellationToken) =>
+    internal static async Task IpAsync(IReadOnlyList<string> commands, CancellationToken cancellationToken) =>
         (await Command.RunAsync(["ip", "-batch", "-"], string.Join('\n', commands) + '\n', null, cancellationToken))
             .EnsureSuccess();
 }

@@ -77,6 +77,17 @@ public abstract class SystemdChassis(string home) : IChassis
     /// <summary>Removes what a boot has left, and returns how the host has ended it.</summary>
     private protected abstract Task<string> EndAsync(int exitCode);
 
+    /// <summary>Reads how a boot has ended from its kernel's last words, since exit codes do not tell.</summary>
+    private protected string? EndOnConsole()
+    {
+        var last = File.ReadLines(Path.Combine(Home, "log", "console.log")).TakeLast(3).ToList();
+        return Said("reboot: Restarting system") ? SystemdHost.Reboot
+            : Said("reboot: Power down") || Said("reboot: System halted") ? SystemdHost.PowerOff
+            : null;
+
+        bool Said(string words) => last.Any(line => line.Contains(words, StringComparison.Ordinal));
+    }
+
     private async Task RunAsync(Process first)
     {
         for (var boot = first; boot is not null;)

@@ -2,6 +2,7 @@ using Microkernel.EndToEnd.Clusters;
 using Microkernel.EndToEnd.Machines;
 using Microkernel.EndToEnd.Processes;
 using Microkernel.EndToEnd.Topology;
+using Microkernel.EndToEnd.UserMode;
 
 namespace Microkernel.EndToEnd.Systemd;
 
@@ -54,19 +55,23 @@ public static class SystemdImage
     public static Task PrepareAsync(LabTopology topology, CancellationToken cancellationToken = default) =>
         Task.WhenAll(
         [
-            .. topology.Hosts.Where(host => host.HasSystemd).Select(host => host.Machine is null
-                ? MakeAsync(
-                    RootOf(host), ["sh", BuildRoot, host.Suite, Path.GetDirectoryName(
-                        RootOf(host))!, FirstUser, .. host.Packages],
-                    cancellationToken)
-                : PrepareAsync(host.Machine, cancellationToken)),
+            .. topology.Hosts.Where(host => host.HasSystemd).Select(host => PrepareAsync(host, cancellationToken)),
             MakeAsync(
                 Path.Combine(Packages, "Packages"), [Path.Combine(Packaging, "link-deb"), Packages, ProgramsOnHost],
                 cancellationToken),
         ]);
 
-    private static Task PrepareAsync(MachineSpec machine, CancellationToken cancellationToken) =>
-        machine.IsStock ? StockImage.PrepareAsync(cancellationToken) : MachineImage.PrepareAsync(cancellationToken);
+    private static Task PrepareAsync(HostSpec host, CancellationToken cancellationToken) => host.Machine switch
+    {
+        null => MakeAsync(
+            RootOf(host),
+            ["sh", BuildRoot, host.Suite, Path.GetDirectoryName(RootOf(host))!, FirstUser, .. host.Packages],
+            cancellationToken),
+        { IsUserMode: true } => MakeAsync(
+            new UserModeImage(host).Disk, new UserModeImage(host).BuildLine, cancellationToken),
+        { IsStock: true } => StockImage.PrepareAsync(cancellationToken),
+        _ => MachineImage.PrepareAsync(cancellationToken),
+    };
 
     private static async Task MakeAsync(string result, string[] line, CancellationToken cancellationToken)
     {

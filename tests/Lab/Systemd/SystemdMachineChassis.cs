@@ -29,16 +29,9 @@ public sealed class SystemdMachineChassis(HostSpec host, LabTopology topology, s
         return Task.CompletedTask;
     }
 
-    // QEMU ends with 0 either way; the kernel's last words tell.
     private protected override Task<string> EndAsync(int exitCode)
     {
         _qemu = null;
-        var last = File.ReadLines(Path.Combine(Home, "log", "console.log")).TakeLast(3).ToList();
-        return Task.FromResult(
-            Said("reboot: Restarting system") ? SystemdHost.Reboot
-            : Said("reboot: Power down") ? SystemdHost.PowerOff
-            : $"QEMU ended with {exitCode}");
-
-        bool Said(string words) => last.Any(line => line.Contains(words, StringComparison.Ordinal));
+        return Task.FromResult(EndOnConsole() ?? $"QEMU ended with {exitCode}");
     }
 }

@@ -18,4 +18,9 @@ public sealed record MachineSpec(params IReadOnlyList<DiskSpec> Disks)
 
     /// <summary>Gets whether systemd boots it from <see cref="Machines.StockImage"/>.</summary>
     public bool IsStock { get; init; }
+
+    /// <summary>
+    /// Gets whether systemd boots it under User-Mode Linux, which computes at the machine's speed even without KVM.
+    /// </summary>
+    public bool IsUserMode { get; init; }
 }
