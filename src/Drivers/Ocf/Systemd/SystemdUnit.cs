@@ -61,8 +61,11 @@ internal sealed class SystemdUnit(
     public async Task<ResourceResult> StartAsync(CancellationToken ct)
     {
         var before = await bus.ReadWithPartsAsync(name, ct);
-        var wasGuarded = guard.Remove(before);
-        if (own.Write(before[0]) || wasGuarded)
+        // systemd forgets a stopped unit that nothing refers to, and then reads its files without a reload, which takes
+        // seconds. Only a reload runs the generator that makes a unit from a quadlet or from fstab.
+        if (PrepareStart(before)
+            && (before.Exists(unit => unit.IsGenerated || UnitOverride.Applies(unit))
+                || PrepareStart(await bus.ReadWithPartsAsync(name, ct))))
         {
             await bus.ReloadAsync(ct);
         }
@@ -188,6 +191,13 @@ internal sealed class SystemdUnit(
         return job == "done"
             ? new ResourceResult(Outcome.Ok, ResourceState.Unspecified)
             : new ResourceResult(Outcome.Failed, ResourceState.Unspecified, $"systemd's job ended with \"{job}\"");
+    }
+
+    /// <summary>Changes the drop-ins for a start; returns whether systemd has yet to read that.</summary>
+    private bool PrepareStart(List<UnitState> withParts)
+    {
+        var wasGuarded = guard.Remove(withParts);
+        return own.Write(withParts[0]) || wasGuarded;
     }
 
     private string? BootWarning(UnitState state) =>

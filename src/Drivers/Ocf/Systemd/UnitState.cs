@@ -45,6 +45,9 @@ internal sealed record UnitState(string Name, string Load, string Active)
     /// <summary>Whether it does not run, and no job can change that.</summary>
     public bool IsAtRest => Active is "inactive" or "failed" && !HasJob;
 
+    /// <summary>Whether a generator has made it from another file.</summary>
+    public bool IsGenerated => FileState == "generated";
+
     /// <summary>Whether systemd starts the unit when the host boots, whatever the cluster says.</summary>
     public bool StartsAtBoot => FileState is "enabled" or "enabled-runtime";
 

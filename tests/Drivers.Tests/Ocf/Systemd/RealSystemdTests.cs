@@ -86,6 +86,21 @@ public sealed partial class RealSystemdTests : IAsyncLifetime
         Assert.Empty(Directory.GetFiles(Units, "*.conf", SearchOption.AllDirectories));
     }
 
+    [Fact]
+    public async Task Start_OfAUnitThatNothingRefersTo_HasItsDropInWithoutAReload()
+    {
+        Assert.SkipWhen(UserManager.Obstacle is not null, UserManager.Obstacle ?? "");
+        var bus = new SystemdBus($"unix:path={_folder.File("bus")}");
+        Write("witness", "ExecStart=/bin/sleep 600\n[Unit]\nDescription=before");
+        await ExpectAsync("witness", ResourceAction.Start, Outcome.Ok, ResourceState.Started);
+        Write("witness", "ExecStart=/bin/sleep 600\n[Unit]\nDescription=after a reload");
+
+        await ExpectAsync("web", ResourceAction.Start, Outcome.Ok, ResourceState.Started);
+
+        Assert.Equal("before", (await bus.ReadAsync("witness.service", Cancel)).Description);
+        Assert.True(UnitOverride.Applies(await bus.ReadAsync("web.service", Cancel)));
+    }
+
     [Theory]
     [InlineData("my-app_1")]
     [InlineData("alias")]
