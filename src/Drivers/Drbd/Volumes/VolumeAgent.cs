@@ -17,6 +17,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
     private readonly ConcurrentDictionary<string, RunningVolume> _running = [];
     private readonly VolumeNumbers _numbers = new(setup.Session);
+    private readonly HostFilter _filter = new("/etc/lvm");
 
     public string Name => PoolCatalogue.Volume.Name;
 
@@ -80,6 +81,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
         if (volume.IsForGuest && setup.Session.IsActive)
         {
+            await _filter.InstallAsync(cancellationToken);
             new GuestAccess(parts, resource).Offer(volume.Disk);
         }
 
