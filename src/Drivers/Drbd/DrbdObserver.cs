@@ -11,6 +11,7 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
 {
     private readonly SemaphoreSlim _turn = new(1);
     private readonly ResyncRate _rate = new(TimeProvider.System);
+    private readonly DiskStall _stall = new(TimeProvider.System);
     private readonly Verifier _verifier = new(name, parts.Records, TimeProvider.System);
 
     /// <summary>Reads the resource's state from the kernel.</summary>
@@ -107,6 +108,7 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
             await _verifier.FollowAsync(state, resource.Spec.VerifyInterval, () => local.VerifyAsync(deadline));
         }
 
+        resource.DiskHangs = _stall.Follow(state);
         resource.Finding = _verifier.Finding;
         resource.UnsafeSetting = UnsafeSettings.OfThisHost(resource);
         resource.SplitFrom = parts.Splits.Find(name, state);

@@ -16,7 +16,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     public const string SplitBrain = "MK-DRBD-SPLIT-BRAIN", Disconnected = "MK-DRBD-DISCONNECTED";
     public const string StandAlone = "MK-DRBD-STANDALONE", Diskless = "MK-DRBD-DISKLESS";
 
-    private const string Misconfigured = "MK-DRBD-CONFIGURATION";
+    private const string Misconfigured = "MK-DRBD-CONFIGURATION", Suspended = "MK-DRBD-SUSPENDED";
 
     /// <summary>Whether a look has shown that the peer has a copy, whatever <see cref="Nodes"/> say.</summary>
     private bool _hasMetPeer;
@@ -49,6 +49,9 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
 
     /// <summary>What comparisons have found, as of the last look.</summary>
     public Finding Finding { get; set; }
+
+    /// <summary>Whether its disk on this node had stopped answering at the last look.</summary>
+    public bool DiskHangs { get; set; }
 
     /// <summary>Whether the volume lacked its first content when the last look began.</summary>
     public bool WasUnfilled { get; set; }
@@ -184,6 +187,11 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
                 + $" the data, then say whose is kept: mkctl drbd resolve {name.Split(':')[0]} --keep NODE");
         }
 
+        if (DiskHangs)
+        {
+            return (Suspended, $"I/O waits: the disk in {node} has stopped answering, and has not failed either");
+        }
+
         if (state.StandingAlone.ToList() is { Count: > 0 } alone)
         {
             return (StandAlone,
@@ -214,7 +222,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
                 .Select(host => host!.Node)]);
         if (suspended is not null)
         {
-            return ("MK-DRBD-SUSPENDED", suspended);
+            return (Suspended, suspended);
         }
 
         var remedy = Volume is null

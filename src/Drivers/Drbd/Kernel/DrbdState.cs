@@ -115,6 +115,12 @@ internal sealed record DrbdDisk(long Volume, string State, long SizeBytes)
     /// <summary>Whether enough peers are reached; always, without a quorum (DRBD 9).</summary>
     public bool HasQuorum { get; init; } = true;
 
+    /// <summary>Requests that have been passed to it, and have not ended.</summary>
+    public long PendingRequests { get; init; }
+
+    /// <summary>What it has read and written so far.</summary>
+    public long TransferredKiB { get; init; }
+
     /// <summary>Whether a disk that was there is lost.</summary>
     public bool IsLost => State is "Diskless" or "Failed" && !IsClient;
 }

@@ -26,6 +26,8 @@ internal static class EventReader
         {
             IsClient = disk["client"] == "yes",
             HasQuorum = disk["quorum"] != "no",
+            PendingRequests = disk.Number("lower-pending"),
+            TransferredKiB = disk.Number("read") + disk.Number("written"),
         }).ToList();
         return new DrbdState(
             own["role"],

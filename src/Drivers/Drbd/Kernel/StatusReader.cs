@@ -35,6 +35,8 @@ internal static class StatusReader
         {
             IsClient = Flag(disk, "client"),
             HasQuorum = Flag(disk, "quorum", otherwise: true),
+            PendingRequests = Number(disk, "lower-pending"),
+            TransferredKiB = Number(disk, "read") + Number(disk, "written"),
         }).ToList();
         var connections = resource.GetProperty("connections").EnumerateArray().ToList();
         var causes = Causes.Where(cause => Flag(resource, $"suspended-{cause}")).ToList();
