@@ -25,7 +25,7 @@ public sealed class AttributeWriterTests
         slow.Store = state.Store;
         var attributes = new AttributeWriter(
             state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
-            new StateWriter(store, state.Tracker), state.Self, NullLogger<AttributeWriter>.Instance);
+            new StateWriter(store, state.Tracker), state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
         await ReportAsync(first);
         slow.TimesOut = true;
         await Assert.ThrowsAsync<TimeoutException>(() => ReportAsync(late));
@@ -48,12 +48,33 @@ public sealed class AttributeWriterTests
     }
 
     [Fact]
+    public async Task Problem_OfAResource_IsAnEventWhenItBeginsChangesItsCodeAndEnds()
+    {
+        await using var state = await TestState.StartAsync();
+        var attributes = new AttributeWriter(
+            state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
+            new StateWriter(state.Store, state.Tracker), state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
+        System.Collections.Concurrent.ConcurrentQueue<string> recorded = [];
+        state.Events.Recorded += happened => recorded.Enqueue(happened.Message);
+
+        foreach (var problem in (string[])
+            ["critical MK-A I/O waits | Wait", "warning MK-B It is alone | Look", "warning MK-B Still alone | Look", ""])
+        {
+            attributes.Take("drbd", [new() { Name = "problem:disk", Value = problem, Lasting = true }]);
+            await attributes.FlushAsync(Cancellation);
+        }
+
+        await Eventually.TrueAsync(() => recorded.Count >= 3, "the events are recorded");
+        Assert.Equal(["MK-A on a: I/O waits", "MK-B on a: It is alone", "MK-B on a is over for disk"], recorded);
+    }
+
+    [Fact]
     public async Task Flood_OfOneDriver_IsCutOffAndLeavesRoomForOthers()
     {
         await using var state = await TestState.StartAsync();
         var attributes = new AttributeWriter(
             state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
-            new StateWriter(state.Store, state.Tracker), state.Self, NullLogger<AttributeWriter>.Instance);
+            new StateWriter(state.Store, state.Tracker), state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
         var tenth = new string('x', Limits.AttributesBytes / 10);
 
         for (var number = 0; number < 12; number++)
@@ -80,7 +101,7 @@ public sealed class AttributeWriterTests
         await using var state = await TestState.StartAsync();
         var attributes = new AttributeWriter(
             state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
-            new StateWriter(state.Store, state.Tracker), state.Self, NullLogger<AttributeWriter>.Instance);
+            new StateWriter(state.Store, state.Tracker), state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
         var rest = new string('x', Limits.AttributesBytes - (2 * 128) - "syncokrest".Length);
         attributes.Take("ocf", [new() { Name = "sync", Value = "ok" }, new() { Name = "rest", Value = rest }]);
         await attributes.FlushAsync(Cancellation);

@@ -2,6 +2,7 @@ using Etcdserverpb;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Events;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -14,7 +15,7 @@ namespace Microkernel.Kernel.Attributes;
 /// before the leader learns of that result, the others as soon as the store accepts them.
 /// </summary>
 internal sealed partial class AttributeWriter(
-    DriverRegistry drivers, ClusterTracker tracker, StateWriter writer, NodeIdentity self,
+    DriverRegistry drivers, ClusterTracker tracker, StateWriter writer, NodeIdentity self, EventRecorder events,
     ILogger<AttributeWriter> logger) : Controller
 {
     private readonly Dictionary<AttributeOfNode, AttributeUpdate> _unwritten = [];
@@ -58,7 +59,8 @@ internal sealed partial class AttributeWriter(
         DropWhatHasNoRoom();
         var updates = _unwritten.ToList();
         var streamed = _changes.Streamed;
-        var writes = updates.Select(pair => (pair.Key, pair.Value, Op: WriteOf(tracker.Current, pair.Key, pair.Value)))
+        var before = tracker.Current;
+        var writes = updates.Select(pair => (pair.Key, pair.Value, Op: WriteOf(before, pair.Key, pair.Value)))
             .Where(write => write.Op is not null).ToList();
         try
         {
@@ -74,6 +76,8 @@ internal sealed partial class AttributeWriter(
             throw;
         }
 
+        writes.Select(write => ProblemEvents.Of(before, write.Key, write.Value.Change.Value)).OfType<V1.Event>()
+            .ToList().ForEach(events.Record);
         updates.ForEach(pair => _late.Settle(pair.Key, pair.Value));
         foreach (var written in updates.Where(pair => _unwritten[pair.Key] == pair.Value))
         {

@@ -111,9 +111,19 @@ internal static class NodeAttributes
         ReportedOf(snapshot, at, DetailPrefix) ?? "";
 
     /// <summary>The problem that a resource's driver reports on a node; null for none, or a malformed one.</summary>
-    public static Problem? ProblemAt(ClusterSnapshot snapshot, ResourceOnNode at)
+    public static Problem? ProblemAt(ClusterSnapshot snapshot, ResourceOnNode at) =>
+        ProblemIn(ReportedOf(snapshot, at, ProblemPrefix), at.Resource);
+
+    /// <summary>The resource whose problem an attribute reports; null for other attributes.</summary>
+    public static string? SubjectOfProblem(ClusterSnapshot snapshot, string attribute) =>
+        attribute.StartsWith(ProblemPrefix, StringComparison.Ordinal)
+            ? snapshot.Renamed.NameOf(attribute[ProblemPrefix.Length..])
+            : null;
+
+    /// <summary>Reads the value of such an attribute.</summary>
+    public static Problem? ProblemIn(string? value, string resource)
     {
-        if (ReportedOf(snapshot, at, ProblemPrefix)?.Split(' ', 3) is not [var severity, var code, var text])
+        if (value?.Split(' ', 3) is not [var severity, var code, var text])
         {
             return null;
         }
@@ -123,7 +133,7 @@ internal static class NodeAttributes
         {
             Code = code,
             Severity = severity == "critical" ? Severity.Critical : Severity.Warning,
-            About = new ObjectReference { Kind = "Resource", Name = at.Resource },
+            About = new ObjectReference { Kind = "Resource", Name = resource },
             Message = parts[0],
             Remedy = parts.ElementAtOrDefault(1) ?? "",
         };

@@ -1,0 +1,28 @@
+using Microkernel.Kernel.Events;
+using Microkernel.Kernel.State;
+using Microkernel.V1;
+
+namespace Microkernel.Kernel.Attributes;
+
+/// <summary>Keeps what drivers report of running resources, such as suspended I/O, after it has left the status.</summary>
+internal static class ProblemEvents
+{
+    /// <summary>The event for an attribute's new value, if a problem begins, ends or changes its code. Pure.</summary>
+    /// <remarks>It is no warning, since the problem itself opens the incident.</remarks>
+    public static Event? Of(ClusterSnapshot before, AttributeOfNode at, string value)
+    {
+        if (NodeAttributes.SubjectOfProblem(before, at.Name) is not { } resource)
+        {
+            return null;
+        }
+
+        var earlier = NodeAttributes.ProblemIn(before.Attributes.GetValueOrDefault(at)?.Value, resource);
+        var now = NodeAttributes.ProblemIn(value, resource);
+        return earlier?.Code == now?.Code ? null
+            : now is null ? About("ProblemEnded", $"{earlier!.Code} on {at.Node} is over for {resource}")
+            : About("ProblemBegan", $"{now.Code} on {at.Node}: {now.Message}");
+
+        Event About(string code, string message) =>
+            EventFactory.About("Resource", resource, code, Severity.Info, message);
+    }
+}
