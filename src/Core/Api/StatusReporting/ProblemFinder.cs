@@ -107,7 +107,9 @@ internal static class ProblemFinder
     /// <summary>A fence action does what a check does, several times over, and waits for the power besides.</summary>
     private static void AddSlowDevice(List<Problem> problems, Object device, ClusterSnapshot snapshot)
     {
-        if (snapshot.DeviceChecks.GetValueOrDefault(device.Metadata.Name)?.Took?.ToTimeSpan() is not { } took)
+        // A check that has failed has measured its own timeout, and not the device.
+        if (snapshot.DeviceChecks.GetValueOrDefault(device.Metadata.Name) is not { Reason: "" } check
+            || check.Took?.ToTimeSpan() is not { } took)
         {
             return;
         }

@@ -2,8 +2,10 @@ using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
 using Microkernel.Node.V1;
+using Microkernel.Scheduling.Plans;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Fencing;
@@ -14,14 +16,19 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed class FenceDeviceMonitor(
     DeviceCheck check, DeviceCheckRecorder recorder, FenceDeviceClient devices, IQuorum quorum, LeaderWriter writer,
-    KernelContext context, TimeProvider time) : Controller(minInterval: TimeSpan.FromSeconds(1))
+    TransitionPublisher transition, KernelContext context, TimeProvider time)
+    : Controller(minInterval: TimeSpan.FromSeconds(1))
 {
+    /// <summary>How long checks leave the processor to a failover.</summary>
+    private static readonly TimeSpan YieldMax = TimeSpan.FromSeconds(30);
+
     /// <summary>The longest wait, since the clock may be set or a driver may stop meanwhile.</summary>
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<(string, V1.FencingStep), CheckTarget> _running = [];
     private readonly Dictionary<string, List<AskDeviceResponse>> _recorded = [];
     private bool _hasBegun;
+    private TimeSpan? _failoverBegan;
 
     public override TimeSpan RetryInterval => TimeSpan.FromSeconds(1);
 
@@ -35,6 +42,12 @@ internal sealed class FenceDeviceMonitor(
         {
             _hasBegun = true;
             check.Schedule.Restart(targets);
+        }
+
+        _failoverBegan = IsFailingOver(snapshot) ? _failoverBegan ?? time.Uptime() : null;
+        if (time.Uptime() - _failoverBegan < YieldMax)
+        {
+            return RetryInterval;
         }
 
         await ForgetAllButAsync(snapshot, targets, ct);
@@ -66,6 +79,12 @@ internal sealed class FenceDeviceMonitor(
         return targets.Where(one => !_running.ContainsKey(one.Key)).Select(UntilDue)
             .Concat(builtIn.Select(one => UntilDue(snapshot, one))).Append(WaitMax).Min();
     }
+
+    /// <summary>A term often begins with a failover, and then each check is due before the first plan is made.</summary>
+    private bool IsFailingOver(ClusterSnapshot snapshot) =>
+        snapshot.Members.Count > 1 && (transition.Plan is not { } plan
+            || (snapshot.Members.Values.Any(member => member.State == MemberState.Offline)
+                && plan.Actions.Any(action => action.Kind is ActionKind.Start or ActionKind.Promote)));
 
     private AskDeviceResponse? Last(CheckTarget target) => check.Schedule.Last(target, check.AskerOf(target));
 
