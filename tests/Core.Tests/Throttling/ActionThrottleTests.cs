@@ -41,6 +41,23 @@ public sealed class ActionThrottleTests
     }
 
     [Fact]
+    public async Task Enter_MonitorThatGivesWay_TakesAFreePlaceButWaitsForNone()
+    {
+        var ct = TestContext.Current.CancellationToken;
+        using var action = new CancellationTokenSource();
+        await EnterAsync(ActionUrgency.Soon);
+        var free = await _throttle.EnterAsync(ActionUrgency.Recurring, ct, new CancellationToken(canceled: true));
+        var waiting = _throttle.EnterAsync(ActionUrgency.Recurring, ct, action.Token);
+
+        await action.CancelAsync();
+
+        var ended = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+        Assert.Equal(action.Token, ended.CancellationToken);
+        free.Dispose();
+        Assert.Equal((1, 0), (_throttle.Running, _throttle.Waiting));
+    }
+
+    [Fact]
     public async Task Enter_ManyStops_AreBoundedToo()
     {
         for (var i = 0; i < 4; i++)

@@ -13,6 +13,9 @@ internal sealed class AgentCaller(
     DriverRegistry drivers, ActionThrottle throttle, DriverMetrics metrics, ClusterTracker tracker,
     AttributeWriter attributes, LocalFiles files, OperationRecorder recorder, NodeIdentity self, TimeProvider time)
 {
+    /// <summary>For an action that continues: the protocol allows ten timeouts, and the driver's clock may lag.</summary>
+    private const int CallsMax = 12;
+
     /// <summary>How much longer than the agent's own timeout a driver's answer is waited for.</summary>
     private static readonly TimeSpan AnswerMargin = TimeSpan.FromSeconds(5);
 
@@ -21,12 +24,14 @@ internal sealed class AgentCaller(
     /// <param name="call">Action, operation id, timeout, and what else belongs to this one call.</param>
     /// <param name="wait">How long the driver may have to wait for an earlier action before this one begins.</param>
     /// <param name="ct">Ends the waiting.</param>
+    /// <param name="givesWay">Ends only the waiting for other resources' actions.</param>
     /// <exception cref="RpcException">No driver runs such agents, or it did not answer.</exception>
     public async Task<ExecuteResponse> CallAsync(
-        ResourceDefinition definition, ExecuteRequest call, TimeSpan wait, CancellationToken ct)
+        ResourceDefinition definition, ExecuteRequest call, TimeSpan wait, CancellationToken ct,
+        CancellationToken givesWay = default)
     {
         using var reading = await files.UseAsync(definition, replaced: [], ct);
-        using var turn = await throttle.EnterAsync(UrgencyOf(call), ct);
+        using var turn = await throttle.EnterAsync(UrgencyOf(call), ct, givesWay);
         using var lease = await drivers.UseAsync(
             registry => registry.ActiveFor(definition.Agent), definition.InstanceName, ct)
             ?? throw new NoDriverException(self.Node, definition.Agent);
@@ -47,8 +52,15 @@ internal sealed class AgentCaller(
         var outcome = "unanswered";
         try
         {
-            var response = await driver.Resources.ExecuteAsync(
-                request, deadline: time.DeadlineAfter(limit), cancellationToken: ct);
+            ExecuteResponse response;
+            var calls = 0;
+            do
+            {
+                response = await driver.Resources.ExecuteAsync(
+                    request, deadline: time.DeadlineAfter(limit), cancellationToken: ct);
+            }
+            while (response.Continues && ++calls < CallsMax);
+
             outcome = response.Outcome.ToString();
             response.Reason = Printable(response.Reason);
             response.Output = Printable(response.Output);

@@ -177,7 +177,8 @@ internal sealed partial class ResourceRunner(
     }
 
     public async Task<(ResourceDefinition, ExecuteResponse)> MonitorAsync(
-        string resource, ResourceRecord record, RecurringMonitor monitor, CancellationToken ct)
+        string resource, ResourceRecord record, RecurringMonitor monitor, CancellationToken ct,
+        CancellationToken givesWay)
     {
         var started = ResourceDefinition.Started(tracker.Current, vault, resource, record)!;
         var timeout = ActionTimeouts.WithAdvice(
@@ -186,7 +187,7 @@ internal sealed partial class ResourceRunner(
         return (started, await OrWithStandInsAsync(await RunAsync(started, ""), started, RunAsync));
 
         Task<ExecuteResponse> RunAsync(ResourceDefinition definition, string name) =>
-            agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout, role), TimeSpan.Zero, ct);
+            agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout, role), TimeSpan.Zero, ct, givesWay);
     }
 
     /// <exception cref="RpcException">No driver answered, and the action has no result yet.</exception>

@@ -24,8 +24,15 @@ internal sealed partial class ResourceWorker
     /// <summary>Carries out an action of the leader, or one that this node takes by itself.</summary>
     /// <exception cref="RpcException">It was refused and nothing has begun; or no driver answered, and the state is
     /// recorded as unknown.</exception>
-    public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, bool isOfLeader) =>
-        HandleAsync(() => RunAsync(request, isOfLeader));
+    public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, bool isOfLeader)
+    {
+        _actionArrived.Cancel();
+        return HandleAsync(() =>
+        {
+            _actionArrived = new();
+            return RunAsync(request, isOfLeader);
+        });
+    }
 
     /// <summary>Carries out an action of this node, unless its reason has gone while it waited for its turn.</summary>
     public Task ExecuteIfAsync(ExecuteRequest request, Func<bool> isWanted) =>

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
@@ -9,9 +10,8 @@ using Microkernel.Node.V1;
 namespace Microkernel.Kernel.Resources;
 
 /// <summary>Monitors: at their intervals, and at once when a driver reports a change.</summary>
-#pragma warning disable CA1001 // Its token source ends with the core's.
+[SuppressMessage("Design", "CA1001", Justification = "Its token sources have no timers, and end with the core.")]
 internal sealed partial class ResourceWorker
-#pragma warning restore CA1001
 {
     /// <summary>
     /// Agents report promotion scores in their monitors, so the first one does not wait for its interval. It does let
@@ -24,6 +24,10 @@ internal sealed partial class ResourceWorker
 
     private IReadOnlyList<RecurringMonitor> _monitors = [];
     private CancellationTokenSource? _schedule;
+
+    /// <summary>A monitor that waits for those of other resources must not keep an action of this one waiting.</summary>
+    private CancellationTokenSource _actionArrived = new();
+
     private Func<bool>? _isReportNews;
     private Task _verifying = Task.CompletedTask;
 
@@ -130,7 +134,7 @@ internal sealed partial class ResourceWorker
 
         try
         {
-            var (definition, response) = await runner.MonitorAsync(Name, record, monitor, ct);
+            var (definition, response) = await runner.MonitorAsync(Name, record, monitor, ct, _actionArrived.Token);
             if (record.State == RecordedState.Failed && DueMonitors().Count == 0)
             {
                 return false;
@@ -146,6 +150,11 @@ internal sealed partial class ResourceWorker
             }
 
             return true;
+        }
+        catch (OperationCanceledException e) when (e.CancellationToken == _actionArrived.Token)
+        {
+            context.Spawn(HandleAsync(() => MonitorAsync(monitor, ct), ct));
+            return false;
         }
         catch (Exception e) when (!ct.IsCancellationRequested)
         {

@@ -42,8 +42,15 @@ internal sealed class ActionThrottle(Func<int> limit, TimeProvider time, KernelC
         .Count(place => !place.Turn.Task.IsCanceled);
 
     /// <summary>Waits for a turn; the action ends by disposing.</summary>
-    /// <exception cref="OperationCanceledException">It is no longer wanted.</exception>
-    public Task<IDisposable> EnterAsync(ActionUrgency urgency, CancellationToken ct) => context.InvokeAsync(async () =>
+    /// <param name="urgency">How long it can wait.</param>
+    /// <param name="ct">It is no longer wanted.</param>
+    /// <param name="givesWay">It is wanted only if it need not wait.</param>
+    /// <exception cref="OperationCanceledException">It has no turn.</exception>
+    public Task<IDisposable> EnterAsync(
+        ActionUrgency urgency, CancellationToken ct, CancellationToken givesWay = default) =>
+        context.InvokeAsync(() => WaitAsync(urgency, ct, givesWay));
+
+    private async Task<IDisposable> WaitAsync(ActionUrgency urgency, CancellationToken ct, CancellationToken givesWay)
     {
         var place = new Place(ended => context.Spawn(context.InvokeAsync(() => Leave(ended))));
         if (urgency is ActionUrgency.AtOnce or ActionUrgency.Recurring)
@@ -58,8 +65,9 @@ internal sealed class ActionThrottle(Func<int> limit, TimeProvider time, KernelC
 
         using var registration = ct.Register(() => place.Turn.TrySetCanceled(ct));
         Admit();
+        using var hurry = givesWay.Register(() => place.Turn.TrySetCanceled(givesWay));
         return await place.Turn.Task;
-    });
+    }
 
     private void Admit()
     {

@@ -147,6 +147,12 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
                 ? $"its disk {disk} is missing or blank"
                 : "no disk has its volume group";
         }
+        catch (TimeoutException) when (HostProcess.All().Count(one => one.IsStarved()) > Environment.ProcessorCount)
+        {
+            return new ResourceProblem(
+                "MK-POOL-DISK", $"The state of the pool {name} is unknown: its host is too busy for LVM to respond.",
+                "Look for the load with top(1).");
+        }
         catch (Exception e) when (e is ResourceActionException or TimeoutException)
         {
             trouble = e is TimeoutException ? "LVM does not respond" : e.Message;

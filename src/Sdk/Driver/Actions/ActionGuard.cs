@@ -96,6 +96,10 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
         return Unknown(Outcome.Failed, said, living) with { Output = result.Output, Attributes = result.Attributes };
     }
 
+    /// <summary>Whether a program that is acting on a resource is held up by the load of its host.</summary>
+    public bool IsStarved(string resource) => records.Of(resource)
+        .Exists(record => record.Phase == ProgramPhase.Started && ProgramRemains.IsStarved(record));
+
     private static bool IsWorking(ProgramRemains program) => program.Working.Count > 0;
 
     private static bool SaysInactive(ResourceOperation operation, ResourceResult result) =>

@@ -87,6 +87,13 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     public string? ReadDirectory() =>
         ReadLink(Key.Id, "ns/mnt") == ReadLink(Environment.ProcessId, "ns/mnt") ? ReadLink(Key.Id, "cwd") : null;
 
+    /// <summary>
+    /// Whether it wants to run, and has waited for a processor at least as long as it has had one. That is true neither
+    /// of a process that waits for an answer, nor of one that spins on a quiet host. See the kernel's sched-stats.rst.
+    /// </summary>
+    public bool IsStarved() => State == 'R' && Read(Key.Id, "schedstat")?.Split(' ') is [var ran, var waited, _]
+        && long.Parse(waited, CultureInfo.InvariantCulture) >= long.Parse(ran, CultureInfo.InvariantCulture);
+
     /// <summary>Sends it SIGKILL, unless it has ended.</summary>
     public void Kill() => Send(SigKill);
 

@@ -62,6 +62,10 @@ internal sealed record ProgramRemains(
         }
     }
 
+    /// <summary>Whether a process of a program's session is waiting for a processor.</summary>
+    public static bool IsStarved(ProgramRecord record) =>
+        SessionOf(record, HostProcess.All()).Exists(process => process.IsStarved());
+
     /// <summary>Its session, what carries its mark or was recorded, and all their descendants.</summary>
     private static List<HostProcess> FamilyOf(ProgramRecord record, out List<HostProcess> session)
     {

@@ -2,24 +2,33 @@ namespace Microkernel.Driver;
 
 /// <summary>
 /// The timeout of an operation. It counts in steps, so a host that stands still, as for a snapshot, costs its agent one
-/// step at most.
+/// step at most. A step that the agent spends waiting for a processor does not count, because load is not failure.
 /// </summary>
 internal sealed class OperationDeadline : IAsyncDisposable
 {
+    /// <summary>Even on an overloaded host, an operation ends after this many times its timeout.</summary>
+    private const int StretchMax = 10;
+
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _over = new();
+    private readonly TimeSpan _timeout;
+    private readonly Func<bool> _isStarved;
     private readonly ITimer _timer;
     private TimeSpan _left;
+    private TimeSpan _spared;
 
-    public OperationDeadline(TimeSpan timeout, TimeProvider time)
+    public OperationDeadline(TimeSpan timeout, Func<bool> isStarved, TimeProvider time)
     {
-        _left = timeout;
+        (_timeout, _left, _isStarved) = (timeout, timeout, isStarved);
         _timer = time.CreateTimer(_ => Count(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         Count();
     }
 
     public CancellationToken Token => _over.Token;
+
+    /// <summary>Whether the operation has been given more time, and still has some.</summary>
+    public bool IsStretched => _spared > TimeSpan.Zero && !_over.IsCancellationRequested;
 
     public async ValueTask DisposeAsync()
     {
@@ -30,6 +39,16 @@ internal sealed class OperationDeadline : IAsyncDisposable
 
     private void Count()
     {
+        // Looking costs a list of all processes, so operations of the usual length are never looked at.
+        var isLate = _left <= _timeout / 2;
+        var maySpare = _spared + Step <= _timeout * (StretchMax - 1);
+        if (isLate && maySpare && _isStarved())
+        {
+            _spared += Step;
+            _timer.Change(Step, Timeout.InfiniteTimeSpan);
+            return;
+        }
+
         if (_left <= TimeSpan.Zero)
         {
             _over.Cancel();

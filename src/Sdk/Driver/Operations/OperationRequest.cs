@@ -21,4 +21,7 @@ internal sealed record OperationRequest(
 {
     /// <summary>Awaited when its turn has come, before its time begins; refuses it by an exception.</summary>
     public Func<Task> Admit { get; init; } = static () => Task.CompletedTask;
+
+    /// <summary>Tells whether its programs are waiting for a processor.</summary>
+    public Func<bool> IsStarved { get; init; } = static () => false;
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Grpc.Core;
 using Microkernel.Driver.V1;
 
@@ -8,6 +9,10 @@ internal sealed class OperationRunner(DriverSession session, OperationGate gate,
 {
     private readonly FencingTokenGate _tokens = new();
     private readonly KeyedSequencer _sequencer = new();
+    private readonly ConcurrentDictionary<string, OperationDeadline> _deadlines = new(StringComparer.Ordinal);
+
+    /// <summary>Whether an operation is running past its timeout, or will, because its host is overloaded.</summary>
+    public bool IsStretched(string operationId) => _deadlines.GetValueOrDefault(operationId) is { IsStretched: true };
 
     /// <summary>Runs an operation once, in its turn, and answers the caller when it has ended.</summary>
     /// <param name="log">Where the operation's id is looked up.</param>
@@ -63,12 +68,14 @@ internal sealed class OperationRunner(DriverSession session, OperationGate gate,
                 await operation.Admit();
                 // While this one waited its turn a newer leader or a newer instance may have taken over.
                 CheckAuthority(operation);
-                await using var deadline = new OperationDeadline(operation.Timeout, time);
+                await using var deadline = new OperationDeadline(operation.Timeout, operation.IsStarved, time);
+                _deadlines[operation.OperationId] = deadline;
                 return await execute(deadline.Token);
             });
         }
         finally
         {
+            _deadlines.TryRemove(operation.OperationId, out _);
             gate.Leave();
         }
     }

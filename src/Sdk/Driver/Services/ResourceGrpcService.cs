@@ -16,6 +16,8 @@ internal sealed partial class ResourceGrpcService(
     ILogger<ResourceGrpcService> logger,
     HostChecker? checker = null) : ResourceService.ResourceServiceBase, IDisposable
 {
+    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+
     private readonly OperationLog<ExecuteResponse> _log = new();
     private readonly RepeatedResults _results = new();
     private readonly WholeOutputs _outputs = new();
@@ -62,10 +64,22 @@ internal sealed partial class ResourceGrpcService(
             changes, request.Token, request.DriverGeneration, timeout)
         {
             Admit = () => guard.AdmitAsync(request.Resource),
+            IsStarved = () => guard.IsStarved(request.Resource),
         };
-        return _outputs.Complete(
-            request.OperationId,
-            await runner.RunAsync(_log, requested, deadline => ExecuteAsync(agent, operation, deadline), context));
+        var running = runner.RunAsync(_log, requested, deadline => ExecuteAsync(agent, operation, deadline), context);
+        for (var wait = timeout; ; wait = LookInterval)
+        {
+            await ((Task)running).WaitAsync(wait, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (running.IsCompleted)
+            {
+                return _outputs.Complete(request.OperationId, await running);
+            }
+
+            if (runner.IsStretched(request.OperationId))
+            {
+                return new() { Outcome = Outcome.TimedOut, Reason = "its host is overloaded", Continues = true };
+            }
+        }
     }
 
     public override async Task<ValidateResponse> Validate(ValidateRequest request, ServerCallContext context)

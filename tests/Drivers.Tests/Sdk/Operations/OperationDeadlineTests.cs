@@ -8,7 +8,7 @@ public sealed class OperationDeadlineTests
     public async Task Host_StandsStillForLongerThanTheTimeout_TheOperationLosesOneSecond()
     {
         var time = new ManualTime();
-        await using var deadline = new OperationDeadline(TimeSpan.FromSeconds(2.5), time);
+        await using var deadline = new OperationDeadline(TimeSpan.FromSeconds(2.5), () => false, time);
 
         time.Advance(TimeSpan.FromMinutes(1));
         time.Advance(TimeSpan.FromSeconds(1));
@@ -16,5 +16,23 @@ public sealed class OperationDeadlineTests
 
         time.Advance(TimeSpan.FromSeconds(0.5));
         Assert.True(deadline.Token.IsCancellationRequested);
+    }
+
+    [Theory]
+    [InlineData(0, 20)]
+    [InlineData(15, 35)]
+    [InlineData(1000, 200)]
+    public async Task Agent_WaitsForAProcessor_ThatTimeDoesNotCountUpToTenTimeouts(int starvedSeconds, int expected)
+    {
+        var time = new ManualTime();
+        await using var deadline = new OperationDeadline(TimeSpan.FromSeconds(20), () => starvedSeconds-- > 0, time);
+
+        while (!deadline.Token.IsCancellationRequested)
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.Equal(expected, time.Now.TotalSeconds);
+        Assert.False(deadline.IsStretched);
     }
 }
