@@ -8,7 +8,7 @@ namespace Microkernel.Cli.Commands;
 /// <summary><c>mkctl drbd outdate</c>, which DRBD's handler tries before it asks for a fencing.</summary>
 internal sealed class DrbdOutdateCommand : ClusterCommand
 {
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
     private readonly Argument<string> _resource = new("RESOURCE")
     {

@@ -12,7 +12,7 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
     /// <summary>The first argument with which the hook runs this program.</summary>
     public const string Command = "volume-hook";
 
-    /// <summary>DRBD gives a peer up after 5 s, or after 25 s if a driver of 0.4.0 has started the volume.</summary>
+    /// <summary>DRBD gives a peer up after 4 s, or after 25 s if a driver of 0.4.0 has started the volume.</summary>
     private static readonly TimeSpan PeerTimeout = TimeSpan.FromSeconds(40);
 
     /// <summary>Whether a second primary may be allowed now.</summary>

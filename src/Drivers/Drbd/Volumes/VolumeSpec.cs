@@ -65,7 +65,7 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
         // Writes wait for at most two intervals and the timeout, which is in tenths of a second. Any packet counts as
         // an answer, so a saturated link is not taken for dead.
         values["net.ping-int"] = "1";
-        values["net.ping-timeout"] = "30";
+        values["net.ping-timeout"] = "20";
         // DRBD's default keeps only 50 KiB of a resync in flight.
         values["disk.c-fill-target"] = "1M";
         // The agent puts the secret in its place. A driver of 0.4.0 that takes over after a downgrade uses this.
