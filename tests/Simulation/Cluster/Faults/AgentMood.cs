@@ -30,6 +30,9 @@ internal enum AgentMood
 
     /// <summary>A stop deletes the pid file and fails. The agent no longer sees the daemon, which lives on.</summary>
     LosesPidFile,
+
+    /// <summary>It waits for a processor, and needs three times its timeout.</summary>
+    Starved,
 }
 
 /// <summary>How the power switch does what it is told.</summary>

@@ -45,7 +45,7 @@ internal sealed class Moods(ClusterWorld world)
             : action is ResourceAction.Start or ResourceAction.Stop && ClusterManifest.Slow.Contains(resource)
                 && world.HazardRandom.Next(100) < LongPercent ? AgentMood.Long
             : AgentMood.Well;
-        if (mood is not (AgentMood.Well or AgentMood.Slow or AgentMood.Long))
+        if (mood is not (AgentMood.Well or AgentMood.Slow or AgentMood.Long or AgentMood.Starved))
         {
             world.Harm.Troubled(host);
         }

@@ -61,9 +61,11 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
         {
             AgentMood.Hangs => int.MaxValue,
             AgentMood.Stuck => 2 * (timeoutMs + world.HazardRandom.Next(30_000)),
+            AgentMood.Starved => 3 * timeoutMs,
             AgentMood.Long => 60_000 + world.HazardRandom.Next(60_000),
             _ => 20 + world.Random.Next(mood == AgentMood.Slow ? 4000 : 300),
         };
+        timeoutMs *= mood == AgentMood.Starved ? 10 : 1;
         HasMissedDemote |= mood is AgentMood.Hangs or AgentMood.Fails && request.Action == ResourceAction.Demote;
         var program = new AgentProgram(Math.Min(ms, timeoutMs));
         var livesMs = mood == AgentMood.Stuck ? ms : program.AnswerMs;
@@ -145,6 +147,10 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
                     : Ended(Outcome.Ok, ResourceState.Stopped);
             case ResourceAction.Monitor:
                 return Look(resource, request.Parameters, mood);
+            case ResourceAction.Notify when request.Meta.GetValueOrDefault("command") == "admin-outdate":
+                return world.Truth.Data.Outdate(host) ? Active(resource) : Failed(1, "it must not be marked");
+            case ResourceAction.Promote when isSeen && world.Truth.Data.IsOutdated(host):
+                return Failed(1, "its copy is outdated");
             case ResourceAction.Promote when isSeen:
                 return Start(ClusterManifest.Promoted, mood);
             case ResourceAction.Demote when isSeen:
@@ -202,7 +208,7 @@ internal sealed class AgentPrograms(ClusterWorld world, SimulatedHost host)
         var response = Ended(Outcome.Ok, isPromoted ? ResourceState.Promoted : ResourceState.Started);
         if (resource == ClusterManifest.Replica)
         {
-            var score = world.Truth.Data.IsCurrent(host) ? $"{10 + host.Id}" : "";
+            var score = world.Truth.Data.MayBePromoted(host) ? $"{10 + host.Id}" : "";
             response.Attributes.Add(new AttributeChange { Name = $"promotion:{resource}", Value = score });
         }
 
