@@ -2,7 +2,7 @@ using Microkernel.Drivers.Drbd.Kernel;
 
 namespace Microkernel.Drivers.Drbd;
 
-/// <summary>Notices a disk that neither answers nor fails. DRBD calls it up to date, and all writes wait for it.</summary>
+/// <summary>Notices a disk that neither answers nor fails. DRBD calls it up to date, and all writes wait.</summary>
 internal sealed class DiskStall(TimeProvider time)
 {
     /// <summary>Longer than a disk needs to spin up, and shorter than the time between two looks.</summary>

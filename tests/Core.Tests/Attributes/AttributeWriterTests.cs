@@ -53,12 +53,13 @@ public sealed class AttributeWriterTests
         await using var state = await TestState.StartAsync();
         var attributes = new AttributeWriter(
             state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
-            new StateWriter(state.Store, state.Tracker), state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
+            new StateWriter(state.Store, state.Tracker), state.Self, state.Events,
+            NullLogger<AttributeWriter>.Instance);
         System.Collections.Concurrent.ConcurrentQueue<string> recorded = [];
         state.Events.Recorded += happened => recorded.Enqueue(happened.Message);
 
         foreach (var problem in (string[])
-            ["critical MK-A I/O waits | Wait", "warning MK-B It is alone | Look", "warning MK-B Still alone | Look", ""])
+            ["critical MK-A I/O waits | Wait", "warning MK-B It is alone | Look", "warning MK-B Alone | Look", ""])
         {
             attributes.Take("drbd", [new() { Name = "problem:disk", Value = problem, Lasting = true }]);
             await attributes.FlushAsync(Cancellation);
@@ -74,7 +75,8 @@ public sealed class AttributeWriterTests
         await using var state = await TestState.StartAsync();
         var attributes = new AttributeWriter(
             state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
-            new StateWriter(state.Store, state.Tracker), state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
+            new StateWriter(state.Store, state.Tracker), state.Self, state.Events,
+            NullLogger<AttributeWriter>.Instance);
         var tenth = new string('x', Limits.AttributesBytes / 10);
 
         for (var number = 0; number < 12; number++)
@@ -101,7 +103,8 @@ public sealed class AttributeWriterTests
         await using var state = await TestState.StartAsync();
         var attributes = new AttributeWriter(
             state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker,
-            new StateWriter(state.Store, state.Tracker), state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
+            new StateWriter(state.Store, state.Tracker), state.Self, state.Events,
+            NullLogger<AttributeWriter>.Instance);
         var rest = new string('x', Limits.AttributesBytes - (2 * 128) - "syncokrest".Length);
         attributes.Take("ocf", [new() { Name = "sync", Value = "ok" }, new() { Name = "rest", Value = rest }]);
         await attributes.FlushAsync(Cancellation);

@@ -4,7 +4,7 @@ namespace Microkernel.Drivers.Drbd.Tests;
 
 public sealed class DiskStallTests
 {
-    /// <summary>Each look has the KiB written so far, and the requests that are at the disk. They are 10 s apart.</summary>
+    /// <summary>The looks are 10 s apart. Each has the KiB written so far, and the requests at the disk.</summary>
     [Theory]
     [InlineData("100/2 100/2 100/3 104/1", "- hangs hangs -")]
     [InlineData("100/2 104/2 108/2", "- - -")]

@@ -25,7 +25,7 @@ public sealed class HostFilterTests : IDisposable
     }
 
     [Theory]
-    [InlineData("lvm.conf", "global_filter = [ \"r|sda|\",\n\"a|.*|\" ]", "global_filter = [ @, \"r|sda|\",\n\"a|.*|\" ]")]
+    [InlineData("lvm.conf", "global_filter = [ \"r|sda|\",\n\"a|.|\"]", "global_filter = [ @, \"r|sda|\",\n\"a|.|\"]")]
     [InlineData("lvm.conf", "global_filter=\"r|sda|\"", "global_filter=[ @, \"r|sda|\" ]")]
     [InlineData("lvmlocal.conf", "global_filter=[\"r|sda|\"]", "global_filter=[ @,\"r|sda|\"]")]
     public void FilterOfTheSite_StaysInForceAfterOurRules(string file, string before, string after)
@@ -37,7 +37,8 @@ public sealed class HostFilterTests : IDisposable
         new HostFilter(_folder.Path).Install();
 
         Assert.Equal(
-            $"devices {{ {after.Replace("@", Rules, StringComparison.Ordinal)} }}", File.ReadAllText(_folder.File(file)));
+            $"devices {{ {after.Replace("@", Rules, StringComparison.Ordinal)} }}",
+            File.ReadAllText(_folder.File(file)));
         Assert.Single(Directory.GetFiles(_folder.Path), path => File.ReadAllText(path) == Stock);
     }
 }

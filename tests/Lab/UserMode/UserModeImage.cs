@@ -16,7 +16,7 @@ public sealed class UserModeImage(HostSpec host)
                 .Order(StringComparer.Ordinal).Append(Builder).Select(File.ReadAllText)
                 .Append(host.Suite).Append(string.Join(',', host.Packages)))));
 
-    /// <summary>Gets the root in which the kernel runs, since it needs a newer C library than most machines have.</summary>
+    /// <summary>Gets the root in which the kernel runs, with the recent C library that it needs.</summary>
     public string Kernel => Path.Combine(_folder, "kernel");
 
     /// <summary>Gets the disk of which each host has a copy. It is made last.</summary>

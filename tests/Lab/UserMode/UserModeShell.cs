@@ -3,7 +3,7 @@ using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.UserMode;
 
-/// <summary>Runs commands on a host under User-Mode Linux, by ssh over a cable that is in none of the networks.</summary>
+/// <summary>Runs commands on a host under User-Mode Linux, by ssh over a cable of its own.</summary>
 /// <remarks>The cable has only link-local addresses of IPv6, so that a cluster does not take it for a ring.</remarks>
 internal static class UserModeShell
 {

@@ -104,6 +104,9 @@ internal static class CoreServices
         return new ActionThrottle(
             () => ActionBudget.Of(
                 Environment.ProcessorCount, pressure.Processors, tracker.Current.Cluster.NodeActionLimit),
-            time, services.GetRequiredService<KernelContext>());
+            time, services.GetRequiredService<KernelContext>())
+        {
+            IsHostSaturated = () => pressure.Processors >= 0.9,
+        };
     }
 }

@@ -4,7 +4,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Kernel.Attributes;
 
-/// <summary>Keeps what drivers report of running resources, such as suspended I/O, after it has left the status.</summary>
+/// <summary>Keeps the problems that drivers report, such as suspended I/O, after they have left the status.</summary>
 internal static class ProblemEvents
 {
     /// <summary>The event for an attribute's new value, if a problem begins, ends or changes its code. Pure.</summary>

@@ -80,7 +80,7 @@ internal sealed class FenceDeviceMonitor(
             .Concat(builtIn.Select(one => UntilDue(snapshot, one))).Append(WaitMax).Min();
     }
 
-    /// <summary>A term often begins with a failover, and then each check is due before the first plan is made.</summary>
+    /// <summary>A term often begins with a failover, and each check is due before its first plan is made.</summary>
     private bool IsFailingOver(ClusterSnapshot snapshot) =>
         snapshot.Members.Count > 1 && (transition.Plan is not { } plan
             || (snapshot.Members.Values.Any(member => member.State == MemberState.Offline)

@@ -13,7 +13,7 @@ internal sealed class AgentCaller(
     DriverRegistry drivers, ActionThrottle throttle, DriverMetrics metrics, ClusterTracker tracker,
     AttributeWriter attributes, LocalFiles files, OperationRecorder recorder, NodeIdentity self, TimeProvider time)
 {
-    /// <summary>For an action that continues: the protocol allows ten timeouts, and the driver's clock may lag.</summary>
+    /// <summary>An action may continue for ten timeouts, and its driver may count them late.</summary>
     private const int CallsMax = 12;
 
     /// <summary>How much longer than the agent's own timeout a driver's answer is waited for.</summary>
@@ -52,15 +52,7 @@ internal sealed class AgentCaller(
         var outcome = "unanswered";
         try
         {
-            ExecuteResponse response;
-            var calls = 0;
-            do
-            {
-                response = await driver.Resources.ExecuteAsync(
-                    request, deadline: time.DeadlineAfter(limit), cancellationToken: ct);
-            }
-            while (response.Continues && ++calls < CallsMax);
-
+            var response = await ExecuteAsync(driver, request, limit, ct);
             outcome = response.Outcome.ToString();
             response.Reason = Printable(response.Reason);
             response.Output = Printable(response.Output);
@@ -78,6 +70,32 @@ internal sealed class AgentCaller(
         {
             metrics.OperationEnded(
                 driver.Name, definition.Agent, call.Action.ToString(), outcome, time.GetElapsedTime(began));
+        }
+    }
+
+    /// <summary>
+    /// Load is not failure: the same request joins an action that is still running, for as long as the driver reports
+    /// that its agent waits for a processor, or the host is too busy for the driver to report anything.
+    /// </summary>
+    private async Task<ExecuteResponse> ExecuteAsync(
+        DriverConnection driver, ExecuteRequest request, TimeSpan limit, CancellationToken ct)
+    {
+        for (var calls = 1; ; calls++)
+        {
+            try
+            {
+                var response = await driver.Resources.ExecuteAsync(
+                    request, deadline: time.DeadlineAfter(limit), cancellationToken: ct);
+                if (!response.Continues || calls == CallsMax)
+                {
+                    return response;
+                }
+            }
+            catch (RpcException e)
+                when (e.StatusCode == StatusCode.DeadlineExceeded && calls < CallsMax && throttle.IsHostSaturated())
+            {
+                // It is asked again.
+            }
         }
     }
 

@@ -25,7 +25,7 @@ internal sealed partial class ResourceWorker
     private IReadOnlyList<RecurringMonitor> _monitors = [];
     private CancellationTokenSource? _schedule;
 
-    /// <summary>A monitor that waits for those of other resources must not keep an action of this one waiting.</summary>
+    /// <summary>A monitor that waits for those of other resources must not hold up an action of this one.</summary>
     private CancellationTokenSource _actionArrived = new();
 
     private Func<bool>? _isReportNews;

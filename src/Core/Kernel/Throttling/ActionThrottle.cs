@@ -34,6 +34,9 @@ internal sealed class ActionThrottle(Func<int> limit, TimeProvider time, KernelC
     /// <summary>How many may compute now.</summary>
     public int Limit => limit();
 
+    /// <summary>Tells whether processes wait for a processor nearly all the time.</summary>
+    public Func<bool> IsHostSaturated { get; init; } = static () => false;
+
     /// <summary>Actions that have begun and not ended.</summary>
     public int Running => _running.Count;
 

@@ -69,7 +69,7 @@ internal sealed class PoolKey(string folder, string pool)
         }
     }
 
-    /// <summary>A damaged key counts as none, or each operation on the pool's volumes would fail, even a stop.</summary>
+    /// <summary>A damaged key counts as none, or each operation on a volume would fail, even a stop.</summary>
     private static ECDiffieHellman? Parse(Action<ECDiffieHellman> import)
     {
         var key = ECDiffieHellman.Create();

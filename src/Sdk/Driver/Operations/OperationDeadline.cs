@@ -14,6 +14,8 @@ internal sealed class OperationDeadline : IAsyncDisposable
     private readonly CancellationTokenSource _over = new();
     private readonly TimeSpan _timeout;
     private readonly Func<bool> _isStarved;
+    private readonly TimeProvider _time;
+    private readonly long _began;
     private readonly ITimer _timer;
     private TimeSpan _left;
     private TimeSpan _spared;
@@ -21,14 +23,16 @@ internal sealed class OperationDeadline : IAsyncDisposable
     public OperationDeadline(TimeSpan timeout, Func<bool> isStarved, TimeProvider time)
     {
         (_timeout, _left, _isStarved) = (timeout, timeout, isStarved);
+        (_time, _began) = (time, time.GetTimestamp());
         _timer = time.CreateTimer(_ => Count(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         Count();
     }
 
     public CancellationToken Token => _over.Token;
 
-    /// <summary>Whether the operation has been given more time, and still has some.</summary>
-    public bool IsStretched => _spared > TimeSpan.Zero && !_over.IsCancellationRequested;
+    /// <summary>Whether steps have been spared or have come late, and the operation still has time.</summary>
+    public bool IsStretched => !_over.IsCancellationRequested
+        && (_spared > TimeSpan.Zero || _time.GetElapsedTime(_began) > _timeout + (2 * Step));
 
     public async ValueTask DisposeAsync()
     {

@@ -13,6 +13,7 @@ public sealed class OperationDeadlineTests
         time.Advance(TimeSpan.FromMinutes(1));
         time.Advance(TimeSpan.FromSeconds(1));
         Assert.False(deadline.Token.IsCancellationRequested);
+        Assert.True(deadline.IsStretched);
 
         time.Advance(TimeSpan.FromSeconds(0.5));
         Assert.True(deadline.Token.IsCancellationRequested);

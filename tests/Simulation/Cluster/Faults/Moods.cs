@@ -14,6 +14,9 @@ internal sealed class Moods(ClusterWorld world)
     /// <summary>How often a start or stop of what declares long timeouts takes long, in percent.</summary>
     public int LongPercent { get; set; }
 
+    /// <summary>Whether the drivers wait for a processor too, and so cannot report that their agents do.</summary>
+    public bool StarvesDrivers { get; set; }
+
     public PowerMood Power { get; set; }
 
     public bool RefusesPowerOn { get; set; }

@@ -37,7 +37,8 @@ internal sealed class SimulatedAgents(ClusterWorld world, SimulatedHost host, Si
             _known[request.OperationId] = running = RunAsync(request);
         }
 
-        if (world.Moods.Always.GetValueOrDefault((host.Name, request.Resource, request.Action)) == AgentMood.Starved)
+        if (world.Moods.Always.GetValueOrDefault((host.Name, request.Resource, request.Action)) == AgentMood.Starved
+            && !world.Moods.StarvesDrivers)
         {
             await running.WaitAsync(request.Timeout.ToTimeSpan(), time).Ended();
             return running.IsCompleted ? await running : new(AgentPrograms.TimedOut) { Continues = true };

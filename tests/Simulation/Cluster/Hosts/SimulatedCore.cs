@@ -106,7 +106,10 @@ internal sealed class SimulatedCore
                 () => provider.GetRequiredService<ClusterTracker>().Current.Cluster.NodeActionLimit is > 0 and var limit
                     ? limit
                     : 4,
-                time, provider.GetRequiredService<KernelContext>()))
+                time, provider.GetRequiredService<KernelContext>())
+            {
+                IsHostSaturated = () => world.Moods.StarvesDrivers,
+            })
             .AddSingleton<IRaftMember>(Raft).AddSingleton(lastContact)
             .AddSingleton<IMemberLog>(new RaftMemberLog(Raft, host.RestoredRevision)).AddSingleton<MemberDirectory>()
             .AddSingleton(StoreOf(world, log, machine))

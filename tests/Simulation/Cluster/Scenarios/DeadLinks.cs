@@ -7,8 +7,8 @@ using static Simulation.Cluster.Scenarios.Script;
 namespace Simulation.Cluster.Scenarios;
 
 /// <summary>
-/// The link that replicates dies while the cores can talk. The primary has the other copy marked as outdated, and writes
-/// alone once it has the answer. Each fault strikes at a moment that the seed draws, before or after any of these steps.
+/// The link that replicates dies while the cores can talk. The primary has the other copy marked as outdated, and
+/// writes alone once it has the answer. Each fault strikes at a random moment before, between or after these steps.
 /// </summary>
 internal static class DeadLinks
 {

@@ -12,6 +12,13 @@ internal static class Overload
     private const string Resource = "mail";
 
     [Scenario(2)]
+    public static void Drivers_WaitForAProcessorToo_NothingFailsAndNobodyIsFenced(Script script)
+    {
+        script.World.Moods.StarvesDrivers = true;
+        Agents_WaitForAProcessor_NothingFailsAndNobodyIsFenced(script);
+    }
+
+    [Scenario(2)]
     public static void Agents_WaitForAProcessor_NothingFailsAndNobodyIsFenced(Script script)
     {
         script.Rest();
