@@ -22,6 +22,16 @@ class Client:
         self.ended = []
         self.served = time.time()
         self.has_failed = False
+        self.acknowledged = set()
+
+    def stored(self):
+        """Returns the numbers that the service has of those that this client wrote."""
+        return set()
+
+    def newly_lost(self):
+        lost = self.acknowledged.copy() - self.stored()
+        self.acknowledged -= lost
+        return [f"{self.service} {number}" for number in sorted(lost)]
 
     def ask(self):
         try:
@@ -67,7 +77,6 @@ class Writer(Client):
         super().__init__(service, note)
         self.connection = None
         self.number = 0
-        self.acknowledged = set()
 
     def connect(self, seconds=CONNECT_SECONDS):
         connection = psycopg2.connect(
@@ -98,7 +107,5 @@ class Writer(Client):
     def has_replica(self):
         return bool(self.select("select sync_state from pg_stat_replication") & {"sync", "quorum"})
 
-    def newly_lost(self):
-        lost = self.acknowledged.copy() - self.select("select n from numbers")
-        self.acknowledged -= lost
-        return sorted(lost)
+    def stored(self):
+        return self.select("select n from numbers")

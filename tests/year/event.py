@@ -9,7 +9,6 @@ EVERY_SERVICE = dict.fromkeys(SERVICES, 1)
 ITS_SERVICES = "its services"
 # A commit waits for the replica, so the database pauses whichever host goes.
 A_FAILOVER = {ITS_SERVICES: 1, "pg": 1}
-ALL = {}
 
 
 @dataclass(frozen=True)
@@ -18,12 +17,16 @@ class Event:
     play: Callable = None
     # The service on whose host it happens; by default, the host is drawn.
     on: str = None
+    # Whether it happens on the other host instead, while that runs nothing.
+    idle: bool = False
 
     # How often it may interrupt each service, and for how many seconds in all.
     interrupts: dict = field(default_factory=dict)
     seconds: int = 90
     # Whether its host may lose its power, once.
     power: bool = False
+    # Whether the other host loses its power too.
+    blackout: bool = False
     person: bool = False
     # Planned work may page nobody.
     planned: bool = False
@@ -39,6 +42,9 @@ class Event:
     # Whether it shuts its host down.
     reboots: bool = False
 
+    def __call__(self, pair, host):
+        self.play(pair, host)
+
     @property
     def takes_host(self):
         return self.power or self.reboots
@@ -50,8 +56,9 @@ class Event:
 
 
 def event(**fields):
-    def register(play):
-        ALL[play.__name__] = Event(play.__name__, play, **fields)
-        return play
+    """Turns a function into an event, which can still be called as a part of another."""
+    return lambda play: Event(play.__name__, play, **fields)
 
-    return register
+
+def declared_in(*modules):
+    return {one.name: one for module in modules for one in vars(module).values() if isinstance(one, Event)}

@@ -1,16 +1,13 @@
-"""Two of the lab's hosts with systemd, with their disks, cables and BMCs, as the tutorial draws them."""
+"""The lab's hosts with systemd, with their disks, cables and BMCs, as the tutorial draws them."""
 import ctypes
 import os
 import socket
 import subprocess
-from contextlib import contextmanager, suppress
-from pathlib import Path
+from contextlib import contextmanager
 
 from services.lab import PATH, ROOT, Failure, descendants
 from waiting import until
 
-PACKAGES = """apache2 busybox-static docker.io docker-cli postgresql patroni python3-etcd needrestart logrotate
-    libpam-systemd curl procps gawk psmisc""".split()
 # The clients use the first network, and the BMCs are on the second.
 SERVICE, ADMIN = "service", "hb0"
 SUBNETS = {SERVICE: "10.1.4", ADMIN: "10.20.1"}
@@ -24,24 +21,17 @@ def system_call(name, *arguments):
         raise Failure(f"{name} failed: {os.strerror(ctypes.get_errno())}")
 
 
-def execute(line, text=""):
+def execute(line, text="", about=None):
     done = subprocess.run(line, input=text, capture_output=True, text=True, errors="replace", check=False)
     if done.returncode:
-        raise Failure(f"'{line[-1].strip()}' exited with {done.returncode}: {done.stdout}{done.stderr}".strip())
+        command = (about or line[-1]).strip()
+        raise Failure(f"'{command}' exited with {done.returncode}: {done.stdout}{done.stderr}".strip())
     return done.stdout.strip()
 
 
-def control_group(process, controller=""):
-    """Returns the folder of a process's group: of version 2, or of a controller of version 1. There may be none."""
-    kind = ["--types=cgroup", f"--options={controller}"] if controller else ["--types=cgroup2"]
-    for line in Path(f"/proc/{process}/cgroup").read_text().splitlines():
-        _, controllers, path = line.split(":", 2)
-        if controller in controllers.split(","):
-            return Path(execute(["findmnt", "--first-only", "--noheadings", "--output=TARGET", *kind]) + path)
-    return None
-
-
 class Host:
+    """Each kind of host adds `execute` and `freeze`."""
+
     def __init__(self, site, number):
         self.site = site
         self.number = number
@@ -49,7 +39,6 @@ class Host:
         self.bmc = f"{SUBNETS[ADMIN]}.20{number}"
         self.disk = site.folder / "hosts" / self.name
         self.logs = site.folder.parent / self.name
-        self.group = None
 
     def __repr__(self):
         return self.name
@@ -65,9 +54,7 @@ class Host:
         execute(["mount", "--mkdir", "--bind", self.logs, str(self.disk / "log")])
 
     def connect(self):
-        """Finds the booted host, and gives its BMC a port on the second network."""
-        inner = control_group(self.site.first_process(self.name))
-        self.group = next(group for group in inner.parents if group.name.startswith("microkernel-lab-"))
+        """Gives the BMC of the booted host a port on the second network."""
         self.site.run(f"""ip address add {self.bmc}/32 dev {ADMIN}
             cd {self.site.folder}/bmc/{self.name}; mkdir admin
             sed 's/addr [0-9.]*/addr {self.bmc}/' lan.conf >admin/lan.conf
@@ -85,20 +72,10 @@ class Host:
         log = self.logs / "power.log"
         return log.read_text().splitlines() if log.exists() else []
 
-    def processes(self, below="payload"):
-        found = []
-        for folder, _, _ in os.walk(self.group / below):
-            with suppress(OSError), open(f"{folder}/cgroup.procs", encoding="ascii") as file:
-                found += file.read().split()
-        return found
-
     def run(self, script, text="", seconds=COMMAND_SECONDS):
         """Runs commands up to the first that fails, with `text` as their input, and returns their output."""
-        init = self.processes("payload/init.scope")
-        if not init:
-            raise Failure(f"{self} is off")
-        return execute(["nsenter", "--all", f"--target={init[0]}", "env", "-i", PATH, "HOME=/root", "LANG=C.UTF-8",
-                        "DEBIAN_FRONTEND=noninteractive", "timeout", str(seconds), "bash", "-ec", script], text)
+        return self.execute(["env", "-i", PATH, "HOME=/root", "LANG=C.UTF-8", "DEBIAN_FRONTEND=noninteractive",
+                             "timeout", str(seconds), "bash", "-ec", script], text, seconds)
 
     def succeeds(self, script):
         try:
@@ -109,9 +86,6 @@ class Host:
 
     def write(self, path, text, mode=644):
         self.run(f"cat >/run/new.$$; install -D -m {mode} /run/new.$$ {path}; rm /run/new.$$", text)
-
-    def freeze(self):
-        (self.group / "cgroup.freeze").write_text("1")
 
     @contextmanager
     def ending_its_boot(self):
@@ -139,58 +113,16 @@ class Host:
         finally:
             self.site.run(f"ip address add {self.bmc}/32 dev {ADMIN}")
 
-    @contextmanager
-    def small_disk(self, free_bytes):
-        """Shrinks the disk, so that filling it takes little of the machine's memory."""
-        disk = os.statvfs(self.disk)
-        used = (disk.f_blocks - disk.f_bfree) * disk.f_frsize
-        execute(["mount", "-o", f"remount,size={used + free_bytes}", str(self.disk)])
-        try:
-            yield
-        finally:
-            execute(["mount", "-o", f"remount,size={DISK_BYTES}", str(self.disk)])
-
-    @contextmanager
-    def small_processor(self, cores):
-        """Limits the whole host where the machine allows it, so that its load competes with its own processes."""
-        def move(processes, group):
-            for process in processes:
-                with suppress(ProcessLookupError):
-                    (group / "cgroup.procs").write_text(process)
-
-        def remove(group):
-            move((group / "cgroup.procs").read_text().split(), group.parent)
-            with suppress(OSError):
-                group.rmdir()
-            return not group.exists()
-
-        quota = str(int(cores * 100_000))
-        limit = self.group / "cpu.max"
-        version_1 = control_group("self", "cpu")
-        if version_1:
-            own = version_1 / self.group.name
-            own.mkdir()
-            (own / "cpu.cfs_quota_us").write_text(quota)
-            # The group would otherwise weigh as much as one process, and get far less on a busy machine.
-            (own / "cpu.shares").write_text("4096")
-            move(self.processes(), own)
-        elif limit.exists():
-            limit.write_text(quota)
-        try:
-            yield
-        finally:
-            if version_1:
-                until("the limit to end", lambda: remove(own))
-            elif limit.exists():
-                limit.write_text("max")
-
 
 class Site:
     """The lab has namespaces of its own, so several can run on one machine."""
 
-    def __init__(self, folder):
+    def __init__(self, folder, kind, count, options):
+        """The first two hosts are the pair. The options are those of `lab boot`."""
         self.folder = folder / "lab"
-        self.hosts = [Host(self, 1), Host(self, 2)]
+        self.servers = [kind(self, number) for number in range(1, count + 1)]
+        self.hosts = self.servers[:2]
+        self.options = [f"--systemd={count}", *options]
         self.lab = None
         self.init = None
 
@@ -198,11 +130,11 @@ class Site:
         # The disks go with this process, however it ends.
         system_call("unshare", CLONE_NEWNS)
         execute(["mount", "--make-rprivate", "/"])
-        for host in self.hosts:
+        for host in self.servers:
             host.insert_disk()
         self.lab = subprocess.Popen(
             ["setpriv", "--pdeathsig=TERM", "dotnet", ROOT / "artifacts/publish/Lab/release/lab.dll", "boot",
-             self.folder, "--systemd=2", *(f"--package={package}" for package in PACKAGES)],
+             self.folder, *self.options],
             env={**os.environ, "MICROKERNEL_LAB_SUITE": "trixie", "MICROKERNEL_LAB_KEEP": "1"},
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True)
         if self.lab.stdout.readline() != "up\n":

@@ -20,7 +20,7 @@ MEMBERS = {
 }
 
 
-def prepare(host):
+def configure_networks(host):
     host.run("systemctl is-system-running --wait || :")
     for network, subnet in SUBNETS.items():
         host.write(f"/etc/systemd/network/{network}.network", f"""[Match]
@@ -30,6 +30,10 @@ def prepare(host):
             LinkLocalAddressing=no\n""")
     host.run("""ip address flush scope global; ip link set hb1 down; : >/etc/lab-network
         systemctl enable systemd-networkd; systemctl restart systemd-networkd systemd-networkd-wait-online""")
+
+
+def prepare(host):
+    configure_networks(host)
     host.write(LEDGER_AGENT, (FILES / "ledger").read_text(), 755)
     host.write("/root/prepare-host", (FILES / "prepare-host").read_text(), 755)
     host.run("/root/prepare-host")

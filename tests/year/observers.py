@@ -1,6 +1,5 @@
 """What is seen beside the clients: the hosts' processes, their power, the colour of the status, and the pager."""
 import json
-import re
 import time
 from contextlib import contextmanager, suppress
 from datetime import datetime
@@ -11,38 +10,24 @@ from installation import PAGER
 from services.lab import Failure
 from verdict import Sighting
 
-# Only a primary has a WAL writer.
-COMMAND_LINES = re.compile(
-    rb"(?P<site>/usr/sbin/apache2\0-k\0start)|(?P<shop>/busybox\0httpd)|(?P<ledger>/opt/ledger-\d+/busybox\0httpd)"
-    rb"|(?P<pg>postgres: .*walwriter)")
-
-
-def services_on(host):
-    found = set()
-    for process in host.processes():
-        with suppress(OSError), open(f"/proc/{process}/cmdline", "rb", buffering=0) as file:
-            match = COMMAND_LINES.match(file.read(80))
-            if match:
-                found.add(match.lastgroup)
-    return found
-
 
 class Processes:
-    def __init__(self, hosts, note):
+    def __init__(self, hosts, services_on, note):
         self.hosts = hosts
+        self.services_on = services_on
         self.note = note
         self.running = {}
         self.twice = []
 
     def look(self):
         first, second = self.hosts
-        running = {host: services_on(host) for host in self.hosts}
+        running = {host: self.services_on(host) for host in self.hosts}
         if running != self.running:
             self.note("; ".join(f"{host} runs {' '.join(sorted(running[host])) or 'nothing'}" for host in running))
         self.running = running
         for service in running[first] & running[second]:
             # It may have moved between the two looks.
-            if service in services_on(first):
+            if service in self.services_on(first):
                 self.twice.append(Sighting(time.time(), service))
 
 

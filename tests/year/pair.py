@@ -5,11 +5,10 @@ from contextlib import suppress
 from datetime import datetime
 from functools import partial
 
-import installation
 import observers
 import person
 import status
-from clients import PAUSE_SECONDS, Reader, Writer
+from clients import PAUSE_SECONDS
 from services.lab import Failure, each
 from verdict import Played, Seen, Sighting
 from waiting import keep_doing, until, within
@@ -23,13 +22,14 @@ MONITOR_SECONDS = 10
 
 
 class Pair:
-    def __init__(self, site, folder):
+    def __init__(self, stack, site, folder):
+        self.stack = stack
+        self.site = site
         self.hosts = site.hosts
         self.folder = folder
         self.versions = itertools.count(2)
-        self.writer = Writer("pg", self.note)
-        self.clients = [*(Reader(service, self.note) for service in installation.PORTS), self.writer]
-        self.processes = observers.Processes(self.hosts, self.note)
+        self.clients = stack.create_clients(self.note)
+        self.processes = observers.Processes(self.hosts, stack.services_on, self.note)
         self.power = observers.Power(self.hosts, self.note)
         self.colour = observers.Colour(self.clients)
         self.pager = observers.Pager(self.note)
@@ -41,7 +41,7 @@ class Pair:
 
     def install(self):
         keep_doing(self.pager.handle_request, 0)
-        installation.install(self.hosts)
+        self.stack.install(self.site)
         for client in self.clients:
             client.served = time.time()
             keep_doing(client.ask, PAUSE_SECONDS)
@@ -85,7 +85,7 @@ class Pair:
         time.sleep(MONITOR_SECONDS + 1)
 
     def host_of(self, service):
-        return until(f"{service} to run", lambda: [h for h in self.hosts if service in observers.services_on(h)])[0]
+        return until(f"{service} to run", lambda: [h for h in self.hosts if service in self.stack.services_on(h)])[0]
 
     def serves(self, seconds):
         """Waits until each client is served whose service is free to move, and returns whether they are."""
@@ -121,8 +121,7 @@ class Pair:
         if self.power.cuts and self.power.cuts[-1].time > self.judged_until:
             self.end_quarantine(next(host for host in self.hosts if host.name != self.power.cuts[-1].subject))
         yield from (f"{one.service} does not serve" for one in self.clients if not one.is_steady(STEADY_SECONDS))
-        if not self.writer.has_replica():
-            yield "pg has no synchronous replica"
+        yield from self.stack.find_unrest(self.hosts)
         warnings = set()
         for host in self.hosts:
             shown = status.read(host)
@@ -167,6 +166,7 @@ class Pair:
         """Returns the host of each event. A side event shares the host of the first, if that one stays up."""
         first, *sides = day.events
         host = self.host_of(first.on) if first.on else self.hosts[day.host]
+        host = host.other if first.idle else host
         return [host, *(host.other if first.takes_host else host for _ in sides)]
 
     def play(self, day):
@@ -181,12 +181,13 @@ class Pair:
         self.number += 1
         hosts = self.cast(day)
         self.note(f"==== day {self.number}: {day.name} on {hosts}")
-        played = [Played(event, host.name, observers.services_on(host)) for event, host in zip(day.events, hosts)]
+        played = [Played(event, host.name, self.stack.services_on(host)) for event, host in zip(day.events, hosts)]
         seen = Seen()
         each(range(len(hosts)), lambda at: perform(partial(day.events[at].play, self, hosts[at]), at * day.delay))
         # The clients have to notice the event's last step.
         perform(self.recover, delay=1.5)
-        perform(lambda: seen.lost_writes.extend(self.writer.newly_lost()))
+        perform(lambda: seen.lost_writes.extend(lost for client in self.clients for lost in client.newly_lost()))
+        perform(lambda: seen.errors.extend(self.stack.find_damage(self.hosts)))
         self.collect(seen)
         return played, seen
 

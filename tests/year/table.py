@@ -1,5 +1,4 @@
 """The table of a year: the seconds that each client lost, and the number of interruptions if there were several."""
-from event import SERVICES
 from verdict import has_failed
 
 
@@ -12,20 +11,20 @@ def cell(lengths):
     return f"{sum(lengths):.1f}" + (f"/{len(lengths)}" if len(lengths) > 1 else "") if lengths else "-"
 
 
-def heading():
-    return line("DAY", "EVENTS", "HOST", map(str.upper, SERVICES), "POWER", "PERSON", "PAGES", "VERDICT")
+def heading(services):
+    return line("DAY", "EVENTS", "HOST", map(str.upper, services), "POWER", "PERSON", "PAGES", "VERDICT")
 
 
-def row(number, name, host, seen, findings):
+def row(services, number, name, host, seen, findings):
     first = line(
-        number, name, host, [cell(seen.lengths(service)) for service in SERVICES],
+        number, name, host, [cell(seen.lengths(service)) for service in services],
         ",".join(sorted({cut.subject for cut in seen.power_cuts})) or "-", "yes" if seen.calls else "-",
         len(seen.pages) or "-", "FAILED" if has_failed(findings) else "expected" if findings else "ok")
     reasons = [f"      {one.text}" + (f" (expected: {one.expected})" if one.expected else "") for one in findings]
     return "\n".join([first, *reasons])
 
 
-def total(days):
-    lost = [cell([length for seen in days for length in seen.lengths(service)]) for service in SERVICES]
+def total(services, days):
+    lost = [cell([length for seen in days for length in seen.lengths(service)]) for service in services]
     return line("", "seconds lost/interruptions", "", lost, sum(len(seen.power_cuts) for seen in days),
                 sum(bool(seen.calls) for seen in days), sum(len(seen.pages) for seen in days))

@@ -48,6 +48,11 @@ class VerdictTests(unittest.TestCase):
         self.assertEqual(["more power"], checks(CUT, power_cuts=sightings("n2")))
         self.assertEqual(["more power"], checks(CUT, power_cuts=sightings("n1", "n1")))
 
+    def test_blackout_may_take_the_power_of_both_hosts_once(self):
+        blackout = Event("blackout", power=True, blackout=True)
+        self.assertEqual([], checks(blackout, power_cuts=sightings("n1", "n2")))
+        self.assertEqual(["more power"], checks(blackout, power_cuts=sightings("n1", "n2", "n2")))
+
     def test_green_status_fails_except_at_the_ends_of_an_outage(self):
         found = [checks(CRASH, outages=outages("site"), green=sightings("n2", time=time)) for time in (2, 10, 19)]
         self.assertEqual([[], ["green"], []], found)

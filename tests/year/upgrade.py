@@ -2,9 +2,9 @@
 import shutil
 from dataclasses import replace
 
-import host_events  # It declares the reboot.
 from draw import Day
-from event import ALL, Event
+from event import Event
+from host_events import reboot
 from services.lab import Failure
 
 SOURCES = "/etc/apt/sources.list.d/microkernel.list"
@@ -48,4 +48,4 @@ def versions(pair):
 
 
 DAY = Day((Event("upgrade", upgrade, planned=True),), host=0, delay=0)
-REBOOT_WITH_UNIT = Day((replace(ALL["reboot"], on="site"),), host=0, delay=0)
+REBOOT_WITH_UNIT = Day((replace(reboot, on="site"),), host=0, delay=0)

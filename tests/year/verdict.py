@@ -3,7 +3,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from event import SERVICES, Event
+from event import Event
 
 # A client may need this long to notice that its service is back.
 RETRY_SECONDS = 3
@@ -53,7 +53,7 @@ def outage_faults(played, seen):
     allowed = sum((one.event.interruptions(one.its_services) for one in played), Counter())
     seconds = max(one.event.seconds for one in played)
     stranded = {service for one in played if one.event.takes_host for service in one.its_services & seen.pinned}
-    for service in SERVICES:
+    for service in dict.fromkeys(outage.service for outage in seen.outages):
         lengths = seen.lengths(service)
         if len(lengths) > allowed[service]:
             yield f"interrupts {service}", f"interruptions of {service}: {len(lengths)}, allowed {allowed[service]}"
@@ -70,7 +70,10 @@ def outage_faults(played, seen):
 def faults(played, seen):
     yield from outage_faults(played, seen)
     cuts = Counter(cut.subject for cut in seen.power_cuts)
-    for host in (cuts - Counter(one.host for one in played if one.event.power)):
+    allowed = Counter(one.host for one in played if one.event.power)
+    if any(one.event.blackout for one in played):
+        allowed = Counter(cuts.keys())
+    for host in cuts - allowed:
         is_its_own = host == played[0].host and cuts[host] == 1
         yield "power" if is_its_own else "more power", f"power cuts of {host}: {cuts[host]}"
     if not any(one.event.person for one in played):
@@ -80,7 +83,7 @@ def faults(played, seen):
     for service in sorted({look.subject for look in seen.twice}):
         yield "twice", f"{service} ran on both hosts"
     if seen.lost_writes:
-        yield "writes", f"acknowledged writes lost: {len(seen.lost_writes)}, from number {seen.lost_writes[0]}"
+        yield "writes", f"acknowledged writes lost: {len(seen.lost_writes)}, beginning with {seen.lost_writes[0]}"
     yield from (("error", error) for error in seen.errors)
 
 
