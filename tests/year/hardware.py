@@ -32,6 +32,9 @@ def execute(line, text="", about=None):
 class Host:
     """Each kind of host adds `execute` and `freeze`."""
 
+    # The states of a switch's port for ip-link(8).
+    UNPLUGGED, PLUGGED = "down", "up"
+
     def __init__(self, site, number):
         self.site = site
         self.number = number
@@ -97,13 +100,14 @@ class Host:
     def unplugged(self, *networks):
         def set_ports(state):
             # A host that is off has no ports.
-            self.site.run("\n".join(f"ip link set {self}-{network} {state} || :" for network in networks))
+            self.site.run("\n".join(f"ip link set {self}-{network} {state.format(network)} || :"
+                                    for network in networks))
 
-        set_ports("down")
+        set_ports(self.UNPLUGGED)
         try:
             yield
         finally:
-            set_ports("up")
+            set_ports(self.PLUGGED)
 
     @contextmanager
     def without_bmc(self):

@@ -13,6 +13,9 @@ HANG_SECONDS = 15
 
 
 class UserModeHost(Host):
+    # A card that has sent to a port which was down never sends again.
+    UNPLUGGED, PLUGGED = "nomaster", "master {}"
+
     def execute(self, line, text, seconds):
         if not self.is_on:
             raise Failure(f"{self} is off")
