@@ -9,6 +9,9 @@ internal sealed class OperationDeadline : IAsyncDisposable
     /// <summary>Even on an overloaded host, an operation ends after this many times its timeout.</summary>
     private const int StretchMax = 10;
 
+    /// <summary>A single look can fall between two of a script's programs, so only this many in a row count.</summary>
+    private const int LooksToCalm = 4;
+
     private static readonly TimeSpan Step = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _over = new();
@@ -19,6 +22,7 @@ internal sealed class OperationDeadline : IAsyncDisposable
     private readonly ITimer _timer;
     private TimeSpan _left;
     private TimeSpan _spared;
+    private int _looksToCalm;
 
     public OperationDeadline(TimeSpan timeout, Func<bool> isStarved, TimeProvider time)
     {
@@ -46,7 +50,8 @@ internal sealed class OperationDeadline : IAsyncDisposable
         // Looking costs a list of all processes, so operations of the usual length are never looked at.
         var isLate = _left <= _timeout / 2;
         var maySpare = _spared + Step <= _timeout * (StretchMax - 1);
-        if (isLate && maySpare && _isStarved())
+        _looksToCalm = isLate && maySpare && _isStarved() ? LooksToCalm : _looksToCalm - 1;
+        if (maySpare && _looksToCalm > 0)
         {
             _spared += Step;
             _timer.Change(Step, Timeout.InfiniteTimeSpan);

@@ -19,9 +19,24 @@ public sealed class OperationDeadlineTests
         Assert.True(deadline.Token.IsCancellationRequested);
     }
 
+    [Fact]
+    public async Task Agent_IsMissedByEveryThirdLook_StillHasTenTimeouts()
+    {
+        var time = new ManualTime();
+        var looks = 0;
+        await using var deadline = new OperationDeadline(TimeSpan.FromSeconds(20), () => ++looks % 3 != 0, time);
+
+        while (!deadline.Token.IsCancellationRequested)
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+        }
+
+        Assert.Equal(200, time.Now.TotalSeconds);
+    }
+
     [Theory]
     [InlineData(0, 20)]
-    [InlineData(15, 35)]
+    [InlineData(15, 38)]
     [InlineData(1000, 200)]
     public async Task Agent_WaitsForAProcessor_ThatTimeDoesNotCountUpToTenTimeouts(int starvedSeconds, int expected)
     {
