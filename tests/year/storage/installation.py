@@ -4,6 +4,7 @@ from pathlib import Path
 from hardware import ADMIN, SUBNETS
 from installation import configure_networks, form
 from services.lab import each
+from waiting import until
 
 FILES = Path(__file__).parent / "files"
 PACKAGES = "lvm2 drbd-utils nfs-kernel-server open-iscsi needrestart logrotate procps psmisc gawk".split()
@@ -28,6 +29,12 @@ def prepare(host):
     host.run("prepare-host; apt-get update; apt-get install --yes --no-install-recommends "
              "microkernel microkernel-driver-drbd microkernel-driver-iscsi")
     host.run("systemctl mask --now nfs-server nfsdcld; rpc.nfsd 0; sync")
+
+
+def try_fence_device(host):
+    with host.ending_its_boot():
+        host.other.run(f"mkctl fence {host} --yes")
+    until("its return", lambda: host.succeeds("mkctl status | grep 'all is well'"), pause=3)
 
 
 def declare_services(first, second):
@@ -62,5 +69,7 @@ def use_exports(client):
 def install(site):
     each(site.hosts, prepare)
     form(*site.hosts)
+    for host in site.hosts:
+        try_fence_device(host)
     declare_services(*site.hosts)
     use_exports(site.servers[2])
