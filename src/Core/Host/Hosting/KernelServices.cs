@@ -89,6 +89,7 @@ internal static class KernelServices
             .AddSingleton<SecretVault>();
         services.AddSingleton<KernelContext>().AddSingleton<InternalErrors>();
         services.AddScoped<DepartedNodes>();
+        services.AddAlias<IFailover, TransitionPublisher>();
         services.AddSingleton<TransitionPublisher>().AddScoped<ActionDispatcher>().AddScoped<CloneNotifier>()
             .AddScoped<TransitionExecutor>().AddScoped<LeaderPlanner>().AddSingleton<PlanHistory>()
             .AddSingleton<PlanFaults>().AddAlias<IReportSource, PlanFaults>();

@@ -2,10 +2,8 @@ using Microkernel.Kernel.Arbitration;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
-using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
 using Microkernel.Node.V1;
-using Microkernel.Scheduling.Plans;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Fencing;
@@ -16,7 +14,7 @@ namespace Microkernel.Kernel.Fencing;
 /// </summary>
 internal sealed class FenceDeviceMonitor(
     DeviceCheck check, DeviceCheckRecorder recorder, FenceDeviceClient devices, IQuorum quorum, LeaderWriter writer,
-    TransitionPublisher transition, KernelContext context, TimeProvider time)
+    IFailover failover, KernelContext context, TimeProvider time)
     : Controller(minInterval: TimeSpan.FromSeconds(1))
 {
     /// <summary>How long checks leave the processor to a failover.</summary>
@@ -44,7 +42,7 @@ internal sealed class FenceDeviceMonitor(
             check.Schedule.Restart(targets);
         }
 
-        _failoverBegan = IsFailingOver(snapshot) ? _failoverBegan ?? time.Uptime() : null;
+        _failoverBegan = failover.MayBeUnderWay(snapshot) ? _failoverBegan ?? time.Uptime() : null;
         if (time.Uptime() - _failoverBegan < YieldMax)
         {
             return RetryInterval;
@@ -79,12 +77,6 @@ internal sealed class FenceDeviceMonitor(
         return targets.Where(one => !_running.ContainsKey(one.Key)).Select(UntilDue)
             .Concat(builtIn.Select(one => UntilDue(snapshot, one))).Append(WaitMax).Min();
     }
-
-    /// <summary>A term often begins with a failover, and each check is due before its first plan is made.</summary>
-    private bool IsFailingOver(ClusterSnapshot snapshot) =>
-        snapshot.Members.Count > 1 && (transition.Plan is not { } plan
-            || (snapshot.Members.Values.Any(member => member.State == MemberState.Offline)
-                && plan.Actions.Any(action => action.Kind is ActionKind.Start or ActionKind.Promote)));
 
     private AskDeviceResponse? Last(CheckTarget target) => check.Schedule.Last(target, check.AskerOf(target));
 

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.State;
 using Microkernel.Scheduling.Observation;
 using Microkernel.Scheduling.Plans;
@@ -9,7 +10,7 @@ namespace Microkernel.Kernel.Transitions;
 
 /// <summary>Publishes the leader's current transition for the status; empty on a node that does not lead.</summary>
 /// <remarks>Any thread may read it: each change replaces a value.</remarks>
-internal sealed class TransitionPublisher(TimeProvider time)
+internal sealed class TransitionPublisher(TimeProvider time) : IFailover
 {
     private ImmutableDictionary<ActionKey, string> _underWay = [];
     private TransitionStatus? _transition;
@@ -35,6 +36,11 @@ internal sealed class TransitionPublisher(TimeProvider time)
 
     /// <summary>What could not be dispatched when the last plan was made.</summary>
     public IReadOnlyList<Hold> Holds { get; private set; } = [];
+
+    public bool MayBeUnderWay(ClusterSnapshot snapshot) =>
+        snapshot.Members.Count > 1 && (Plan is not { } plan
+            || (snapshot.Members.Values.Any(member => member.State == Node.V1.MemberState.Offline)
+                && plan.Actions.Any(action => action.Kind is ActionKind.Start or ActionKind.Promote)));
 
     public void Planned(Plan plan, IReadOnlyList<Hold> holds)
     {
