@@ -1,14 +1,15 @@
 using Microkernel.Driver;
+using Microkernel.Linux;
 
 namespace Microkernel.Cli.Doctor;
 
-/// <summary>Whether the host's own LVM keeps away from the volumes of pools.</summary>
+/// <summary>Whether the host's own LVM keeps away from the volumes of guests.</summary>
 internal static class LvmCheck
 {
     private static readonly HostTool Lvm = new("lvm", "lvm2", TimeSpan.FromSeconds(10));
 
     public static async Task<IEnumerable<Finding>> LookAsync(CancellationToken cancellation) =>
-        Directory.Exists("/dev/microkernel") && Lvm.Problem is null
+        Directory.Exists(GuestVolumes.LinkFolder) && Lvm.Problem is null
             ? [Judge((await Lvm.TryRunAsync(cancellation, "config", "--typeconfig=full", "devices")).StandardOutput)]
             : [];
 
@@ -19,10 +20,14 @@ internal static class LvmCheck
         var filter = lines.FirstOrDefault(line => line.StartsWith("global_filter=", StringComparison.Ordinal), "");
         var rejects = filter.Split('"').Any(rule => rule is ['r', _, .. var pattern, _]
             && (pattern == ".*" || pattern.Contains("drbd", StringComparison.Ordinal)));
-        return rejects || lines.Contains("use_devicesfile=1")
-            ? Finding.Good("lvm", "The host's LVM does not scan volumes.")
+        var hasOurRule = filter.Contains(GuestVolumes.LvmRule, StringComparison.Ordinal);
+        var seesLinks = !lines.Contains("obtain_device_list_from_udev=1");
+        return rejects || (hasOurRule && seesLinks) || lines.Contains("use_devicesfile=1")
+            ? Finding.Good("lvm", "The host's LVM does not scan the volumes of guests.")
             : Finding.Warning(
                 "lvm", "'vgchange -ay' would activate a guest's own volume group, and the guest could not move then.",
-                "In /etc/lvm/lvm.conf, begin global_filter with \"r|^/dev/drbd1[0-3]..$|\", \"r|^/dev/mk_|\"");
+                hasOurRule
+                    ? "In /etc/lvm/lvm.conf, set obtain_device_list_from_udev to 0."
+                    : $"In /etc/lvm/lvm.conf, begin global_filter with {GuestVolumes.LvmRule}");
     }
 }

@@ -25,11 +25,6 @@ internal static class Lvm
         return $"devices{{issue_discards=0 filter=[{$"\"r|^/dev/drbd|\",{rules}".TrimEnd(',')}]}}";
     }
 
-    /// <summary>Whether the host's LVM scans only the devices that are listed in a file.</summary>
-    public static async Task<bool> HasDevicesFileAsync(CancellationToken deadline) =>
-        (await Program.TryRunAsync(deadline, "config", "--typeconfig=full", "devices/use_devicesfile"))
-            .StandardOutput.Trim() == "use_devicesfile=1";
-
     /// <summary>Lists fields of what belongs to a volume group; nothing when there is no such group.</summary>
     public static async Task<string> ListAsync(string report, string fields, string group, CancellationToken deadline)
     {

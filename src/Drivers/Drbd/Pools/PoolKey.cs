@@ -89,19 +89,9 @@ internal sealed class PoolKey(string folder, string pool)
     {
         Directory.CreateDirectory(folder);
         var key = ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256);
-        var ownerOnly = new FileStreamOptions
-        {
-            Mode = FileMode.Create,
-            Access = FileAccess.Write,
-            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
-        };
-        using (var draft = new FileStream(path + ".new", ownerOnly))
-        {
-            draft.Write(System.Text.Encoding.ASCII.GetBytes(key.ExportPkcs8PrivateKeyPem()));
-            draft.Flush(flushToDisk: true);
-        }
-
-        File.Move(path + ".new", path, overwrite: true);
+        DurableFile.Replace(
+            path, System.Text.Encoding.ASCII.GetBytes(key.ExportPkcs8PrivateKeyPem()),
+            UnixFileMode.UserRead | UnixFileMode.UserWrite);
         return key;
     }
 }

@@ -17,7 +17,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
     private readonly ConcurrentDictionary<string, RunningVolume> _running = [];
     private readonly VolumeNumbers _numbers = new(setup.Session);
-    private readonly HostFilter _filter = new("/etc/lvm");
+    private readonly HostFilter _filter = new("/etc/lvm", Linux.GuestVolumes.LinkFolder);
 
     public string Name => PoolCatalogue.Volume.Name;
 
@@ -74,6 +74,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
             running.Allocation.End();
             var stopped = await replication.ExecuteAsync(operation, resource, cancellationToken);
             new GuestAccess(parts, resource).Withdraw();
+            _filter.Release(name);
             File.Delete($"{LinkFolder}/{name}");
             started.Remove();
             return stopped;
@@ -81,7 +82,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
         if (volume.IsForGuest && setup.Session.IsActive)
         {
-            await _filter.InstallAsync(cancellationToken);
+            _filter.Hide(name, parameters.Values["volume.0.device"]);
             new GuestAccess(parts, resource).Offer(volume.Disk);
         }
 
