@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Driver;
@@ -16,6 +17,9 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
 
     /// <summary>Time between two looks at processes that are not our children. They run by the host's clock.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The action that is under way on each resource.</summary>
+    private readonly ConcurrentDictionary<string, ActionScope> _acting = [];
 
     /// <summary>
     /// Refuses while an earlier action runs within its time: to wait for it would use up the time of this one.
@@ -48,6 +52,24 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
         ResourceOperation operation, Func<Task<ResourceResult>> act, CancellationToken deadline)
     {
         using var scope = new ActionScope(records, operation);
+        _acting[operation.Resource] = scope;
+        try
+        {
+            return await ActAloneAsync(operation, act, deadline);
+        }
+        finally
+        {
+            _acting.TryRemove(operation.Resource, out _);
+        }
+    }
+
+    /// <inheritdoc cref="ActionScope.SpareIfStarved"/>
+    public bool SpareIfStarved(string resource) =>
+        _acting.TryGetValue(resource, out var scope) && scope.SpareIfStarved();
+
+    private async Task<ResourceResult> ActAloneAsync(
+        ResourceOperation operation, Func<Task<ResourceResult>> act, CancellationToken deadline)
+    {
         var earlier = await WaitAsync(operation.Resource, IsWorking, deadline);
         if (earlier.Exists(IsWorking))
         {
@@ -84,7 +106,7 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
         // What has ended beside the agent may have made the resource active after the agent looked.
         if (living.Count == 0 && earlier.Count > 0 && (isStop || operation.Action == ResourceAction.Monitor))
         {
-            return await RunAsync(operation, act, deadline);
+            return await ActAloneAsync(operation, act, deadline);
         }
 
         if (living.Count == 0)
@@ -95,10 +117,6 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
         var said = result.Reason.Length > 0 ? result.Reason : "its agent reports it stopped";
         return Unknown(Outcome.Failed, said, living) with { Output = result.Output, Attributes = result.Attributes };
     }
-
-    /// <summary>Whether a program that is acting on a resource is held up by the load of its host.</summary>
-    public bool IsStarved(string resource) => records.Of(resource)
-        .Exists(record => record.Phase == ProgramPhase.Started && ProgramRemains.IsStarved(record));
 
     private static bool IsWorking(ProgramRemains program) => program.Working.Count > 0;
 

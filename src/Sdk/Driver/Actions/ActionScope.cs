@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microkernel.Driver.V1;
 
 namespace Microkernel.Driver;
@@ -7,8 +8,8 @@ namespace Microkernel.Driver;
 /// </summary>
 internal sealed class ActionScope(ProgramRecords records, ResourceOperation operation) : ToolScope
 {
-    private readonly long _deadline =
-        HostProcess.Now + (long)(operation.Timeout.TotalSeconds * HostProcess.TicksPerSecond);
+    private readonly ConcurrentQueue<RecordedProgram> _programs = [];
+    private long _deadline = TimeoutFromNow(operation);
 
     public override bool Changes => operation.Action != ResourceAction.Monitor;
 
@@ -26,6 +27,28 @@ internal sealed class ActionScope(ProgramRecords records, ResourceOperation oper
             throw new ResourceActionException(
                 $"the {record.ActionName} cannot be recorded on this host, and does not run: {problem}");
         }
-        return new RecordedProgram(records, record);
+
+        var program = new RecordedProgram(records, record);
+        _programs.Enqueue(program);
+        return program;
     }
+
+    /// <summary>
+    /// Returns whether a program is held up by the load of its host. If so, its record gets a later deadline, or a
+    /// driver that has taken over meanwhile would kill it.
+    /// </summary>
+    public bool SpareIfStarved()
+    {
+        var starved = _programs.Where(program => program.IsStarved()).ToList();
+        if (starved.Count > 0)
+        {
+            _deadline = TimeoutFromNow(operation);
+            starved.ForEach(program => program.Postpone(_deadline));
+        }
+
+        return starved.Count > 0;
+    }
+
+    private static long TimeoutFromNow(ResourceOperation operation) =>
+        HostProcess.Now + (long)(operation.Timeout.TotalSeconds * HostProcess.TicksPerSecond);
 }

@@ -63,8 +63,18 @@ internal sealed record ProgramRemains(
     }
 
     /// <summary>Whether a process of a program's session is waiting for a processor.</summary>
-    public static bool IsStarved(ProgramRecord record) =>
-        SessionOf(record, HostProcess.All()).Exists(process => process.IsStarved());
+    public static bool IsStarved(ProgramRecord record)
+    {
+        try
+        {
+            return SessionOf(record, HostProcess.All()).Exists(process => process.IsStarved());
+        }
+        catch (IOException)
+        {
+            // A timer asks, and an exception there would end the driver.
+            return false;
+        }
+    }
 
     /// <summary>Its session, what carries its mark or was recorded, and all their descendants.</summary>
     private static List<HostProcess> FamilyOf(ProgramRecord record, out List<HostProcess> session)

@@ -10,6 +10,7 @@ internal sealed class RecordedProgram(ProgramRecords records, ProgramRecord begu
     private ProgramRecord _record = begun;
     private int? _unsavedId;
     private ITimer? _delay;
+    private bool _hasEnded;
 
     public Dictionary<string, string> Marked(IReadOnlyDictionary<string, string> environment) =>
         new(environment, StringComparer.Ordinal) { [ProgramRecord.MarkVariable] = _record.Mark };
@@ -32,7 +33,7 @@ internal sealed class RecordedProgram(ProgramRecords records, ProgramRecord begu
         _delay?.Dispose();
         lock (_lock)
         {
-            _unsavedId = null;
+            (_unsavedId, _hasEnded) = (null, true);
             records.Remove(_record);
         }
     }
@@ -40,7 +41,26 @@ internal sealed class RecordedProgram(ProgramRecords records, ProgramRecord begu
     public void Kill()
     {
         SaveLeader();
+        lock (_lock)
+        {
+            _hasEnded = true;
+        }
+
         ProgramRemains.Kill(_record, ProgramPhase.Killed, records);
+    }
+
+    public bool IsStarved() => !_hasEnded && ProgramRemains.IsStarved(_record);
+
+    public void Postpone(long deadline)
+    {
+        lock (_lock)
+        {
+            if (!_hasEnded)
+            {
+                _record = _record with { Deadline = deadline };
+                _ = records.Save(_record);
+            }
+        }
     }
 
     private void SaveLeader()

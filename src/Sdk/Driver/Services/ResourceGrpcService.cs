@@ -64,7 +64,7 @@ internal sealed partial class ResourceGrpcService(
             changes, request.Token, request.DriverGeneration, timeout)
         {
             Admit = () => guard.AdmitAsync(request.Resource),
-            IsStarved = () => guard.IsStarved(request.Resource),
+            IsStarved = () => guard.SpareIfStarved(request.Resource),
         };
         var running = runner.RunAsync(_log, requested, deadline => ExecuteAsync(agent, operation, deadline), context);
         for (var wait = timeout; ; wait = LookInterval)
