@@ -66,7 +66,7 @@ public sealed class AttributeWriterTests
         }
 
         await Eventually.TrueAsync(() => recorded.Count >= 3, "the events are recorded");
-        Assert.Equal(["MK-A on a: I/O waits", "MK-B on a: It is alone", "MK-B on a is over for disk"], recorded);
+        Assert.Equal(["MK-A on a: I/O waits", "MK-B on a: It is alone", "MK-B on a has ended for disk"], recorded);
     }
 
     [Fact]

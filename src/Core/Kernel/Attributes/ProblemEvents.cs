@@ -19,7 +19,7 @@ internal static class ProblemEvents
         var earlier = NodeAttributes.ProblemIn(before.Attributes.GetValueOrDefault(at)?.Value, resource);
         var now = NodeAttributes.ProblemIn(value, resource);
         return earlier?.Code == now?.Code ? null
-            : now is null ? About("ProblemEnded", $"{earlier!.Code} on {at.Node} is over for {resource}")
+            : now is null ? About("ProblemEnded", $"{earlier!.Code} on {at.Node} has ended for {resource}")
             : About("ProblemBegan", $"{now.Code} on {at.Node}: {now.Message}");
 
         Event About(string code, string message) =>

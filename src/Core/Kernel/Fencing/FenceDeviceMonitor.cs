@@ -43,11 +43,7 @@ internal sealed class FenceDeviceMonitor(
         }
 
         _failoverBegan = failover.MayBeUnderWay(snapshot) ? _failoverBegan ?? time.Uptime() : null;
-        if (time.Uptime() - _failoverBegan < YieldMax)
-        {
-            return RetryInterval;
-        }
-
+        var yields = time.Uptime() - _failoverBegan < YieldMax;
         await ForgetAllButAsync(snapshot, targets, ct);
         foreach (var outdated in _running.Values.Where(one => one.IsChangedIn(snapshot)).ToList())
         {
@@ -56,7 +52,8 @@ internal sealed class FenceDeviceMonitor(
         }
 
         // The targets that answer go first, so that those that fail cannot use up the logins of their address.
-        foreach (var target in targets.Where(one => UntilDue(one).Ticks <= 0 && !_running.ContainsKey(one.Key))
+        foreach (var target in targets
+            .Where(one => !yields && UntilDue(one).Ticks <= 0 && !_running.ContainsKey(one.Key))
             .OrderBy(one => Last(one) is { Works: false }))
         {
             context.Spawn(RunAsync(target, ct));
@@ -74,7 +71,7 @@ internal sealed class FenceDeviceMonitor(
             await CheckBuiltInAsync(snapshot, device.Name(), ct);
         }
 
-        return targets.Where(one => !_running.ContainsKey(one.Key)).Select(UntilDue)
+        return yields ? RetryInterval : targets.Where(one => !_running.ContainsKey(one.Key)).Select(UntilDue)
             .Concat(builtIn.Select(one => UntilDue(snapshot, one))).Append(WaitMax).Min();
     }
 

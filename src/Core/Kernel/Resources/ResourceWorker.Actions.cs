@@ -24,22 +24,15 @@ internal sealed partial class ResourceWorker
     /// <summary>Carries out an action of the leader, or one that this node takes by itself.</summary>
     /// <exception cref="RpcException">It was refused and nothing has begun; or no driver answered, and the state is
     /// recorded as unknown.</exception>
-    public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, bool isOfLeader)
-    {
-        _actionArrived.Cancel();
-        return HandleAsync(() =>
-        {
-            _actionArrived = new();
-            return RunAsync(request, isOfLeader);
-        });
-    }
+    public Task<Node.V1.ExecuteResponse> ExecuteAsync(ExecuteRequest request, bool isOfLeader) =>
+        ActAsync(() => RunAsync(request, isOfLeader));
 
     /// <summary>Carries out an action of this node, unless its reason has gone while it waited for its turn.</summary>
     public Task ExecuteIfAsync(ExecuteRequest request, Func<bool> isWanted) =>
-        HandleAsync(async () => isWanted() ? await RunAsync(request, isOfLeader: false) : null);
+        ActAsync(async () => isWanted() ? await RunAsync(request, isOfLeader: false) : null);
 
     /// <summary>Stops or starts a claimed instance without a leader. Returns whether that was done.</summary>
-    public Task<bool> RunKeepingClaimAsync(Order order, ulong term, Func<bool> isWanted) => HandleAsync(async () =>
+    public Task<bool> RunKeepingClaimAsync(Order order, ulong term, Func<bool> isWanted) => ActAsync(async () =>
     {
         if (!isWanted() || Own is not { Agent.Length: > 0 } claim || !Claims.IsMade(claim))
         {
@@ -72,6 +65,17 @@ internal sealed partial class ResourceWorker
         Write(ResourceOutcome.NotKnown(claim), ClaimEvent.Stopped);
         return true;
     });
+
+    /// <summary>Handles an action. A monitor before it gives way, unless it has begun.</summary>
+    private Task<T> ActAsync<T>(Func<Task<T>> action)
+    {
+        _actionArrived.Cancel();
+        return HandleAsync(() =>
+        {
+            _actionArrived = new();
+            return action();
+        });
+    }
 
     private async Task<Node.V1.ExecuteResponse> RunAsync(ExecuteRequest request, bool isOfLeader)
     {
