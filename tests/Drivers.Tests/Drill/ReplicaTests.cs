@@ -8,7 +8,7 @@ public sealed class ReplicaTests
 {
     [Theory]
     [InlineData(10000, "")]
-    [InlineData(1000, "disk on b is not connected to its primary, and would be promoted with old data")]
+    [InlineData(1000, "disk on b is not connected to its primary, or has yet to catch up with it")]
     public void Judge_SecondaryOfDrbd_MustBeConnected(int score, string found)
     {
         var now = new GetPlanResponse

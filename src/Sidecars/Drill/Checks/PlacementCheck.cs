@@ -134,14 +134,14 @@ internal sealed class PlacementCheck(DrillSnapshot snapshot, GetPlanResponse now
             }
         }
 
-        // A secondary that has lost its connection still calls its disk up to date, and would be promoted.
+        // A secondary that has lost its connection still calls its disk up to date.
         foreach (var (resource, node) in Added("promote"))
         {
             if (snapshot.Resource(resource)?.Resource.Agent is "drbd:resource" or "drbd:volume" or "ocf:linbit:drbd" &&
                 snapshot.InstanceOn(resource, node) is { PromotionScore: < ConnectedDrbdScore })
             {
                 yield return Finding.Of(DrillWeight.Obstacle, DrillCheck.Replica, "Resource", resource,
-                    $"{resource} on {node} is not connected to its primary, and would be promoted with old data",
+                    $"{resource} on {node} is not connected to its primary, or has yet to catch up with it",
                     $"On {node}: drbdadm status.");
             }
         }
