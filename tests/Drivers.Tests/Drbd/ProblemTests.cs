@@ -65,6 +65,18 @@ public sealed class ProblemTests : IDisposable
     }
 
     [Theory]
+    [InlineData(0, 0, null)]
+    [InlineData(1000, 50, null)]
+    [InlineData(1000, 49, false)]
+    [InlineData(1000, 0, true)]
+    public void FileSystem_ThatRunsOutOfInodes_IsAProblemAlthoughItHasSpace(ulong count, ulong free, bool? isCritical)
+    {
+        var problem = new Volumes.VolumeUse(10, 90, new(count, free)).ProblemOf(new("data", "fast", 100));
+
+        Assert.Equal(isCritical, problem?.IsCritical);
+    }
+
+    [Theory]
     [InlineData("quorum", "too few nodes are connected for a quorum. Bring n2 back")]
     [InlineData("no-data", "no disk with current data is reachable. Bring n2 back")]
     [InlineData("user,fencing,quorum", "too few nodes are connected for a quorum")]

@@ -56,7 +56,7 @@ internal static partial class Files
                 fact.Empty = !Directory.EnumerateFileSystemEntries(path).Any();
                 fact.Defect = isReadOnly ? "is on a read-only file system"
                     : new DriveInfo(path) is { TotalSize: > 0, AvailableFreeSpace: 0 } ? "is on a full file system"
-                    : LacksInodes(path) ? "is on a file system without free inodes"
+                    : InodeUse.At(path).IsExhausted ? "is on a file system without free inodes"
                     : "";
             }
         }
@@ -79,7 +79,7 @@ internal static partial class Files
     }
 
     /// <summary>Returns once the file system of a path answers; statvfs(3) asks the server of a remote one.</summary>
-    public static void AwaitFileSystem(string path) => _ = LacksInodes(path);
+    public static void AwaitFileSystem(string path) => _ = InodeUse.At(path);
 
     /// <summary>The path without links; as it is where it leads nowhere.</summary>
     public static string Resolve(string path) => SystemCalls.RealPath(path, 0) ?? path;
@@ -126,14 +126,6 @@ internal static partial class Files
         return content.Contains((byte)0) ? null : content.ToArray();
     }
 
-    private static bool LacksInodes(string path)
-    {
-        // struct statvfs of 64-bit systems, in words. File systems without a fixed number of inodes report none.
-        const int Words = 16, Total = 5, Available = 7;
-        Span<ulong> status = stackalloc ulong[Words];
-        return StatVfs(path, status) == 0 && status[Total] > 0 && status[Available] == 0;
-    }
-
     /// <summary>Follows links; null where there is nothing.</summary>
     private static Inode? Stat(string path) =>
         Inode.At(path) ?? (Marshal.GetLastPInvokeError() is NoEntry or NoDirectory
@@ -167,9 +159,6 @@ internal static partial class Files
 
     [GeneratedRegex(@"\\([0-7]{3})")]
     private static partial Regex Escape();
-
-    [LibraryImport("libc", EntryPoint = "statvfs", StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int StatVfs(string path, Span<ulong> status);
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int OpenFile(string path, int flags);
