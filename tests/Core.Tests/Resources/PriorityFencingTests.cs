@@ -37,6 +37,24 @@ public class PriorityFencingTests
             new[] { PriorityFencing.Of(snapshot, "a", "b"), PriorityFencing.Of(snapshot, "b", "a") });
     }
 
+    [Theory]
+    [InlineData("0.5.0", "b")]
+    [InlineData("0.4.0", "a")]
+    public void Node_WithTheOnlyCurrentCopy_GoesFirstIfBothKnowThatRule(string versionOfB, string waiting)
+    {
+        var running = Running(("a", "disk", 0), ("b", "database", 100));
+        var snapshot = running with
+        {
+            Reports = running.Reports.SetItem("a", new() { Version = "0.5.0" })
+                .SetItem("b", new() { Version = versionOfB }),
+            Attributes = running.Attributes.SetItem(new("a", "needs:disk"), new() { Value = "1 1 a" }),
+        };
+
+        Assert.Equal(
+            (waiting == "a", waiting == "b"),
+            (PriorityFencing.Yields(snapshot, "a", "b"), PriorityFencing.Yields(snapshot, "b", "a")));
+    }
+
     private static ClusterSnapshot Running(params (string Node, string Resource, int Priority)[] active)
     {
         Object[] declared =

@@ -43,7 +43,7 @@ internal static class NeededNodes
     }
 
     /// <summary>While a resource moves, the report of the node that ran it last counts.</summary>
-    private static IEnumerable<(string Resource, int Count, string[] Nodes)> Needs(ClusterSnapshot snapshot) =>
+    public static IEnumerable<(string Resource, int Count, string[] Nodes)> Needs(ClusterSnapshot snapshot) =>
         from need in NodeAttributes.Needs(snapshot)
         where snapshot.Find(Object.SpecOneofCase.Resource, need.At.Resource) is { } declared
             && !snapshot.IsDisabled(declared)

@@ -4,8 +4,9 @@ using Microkernel.Model;
 namespace Microkernel.Kernel.Resources;
 
 /// <summary>
-/// Decides which of two partitioned nodes fences first: the one that runs more, by the priority of its resources. The
-/// other waits for <c>priorityFencingDelay</c>, and is off before that is over. Pure.
+/// Decides which of two partitioned nodes fences first: the one that has the only current copy of some data, or else
+/// the one that runs more, by the priority of its resources. The other waits for <c>priorityFencingDelay</c>, and is
+/// off before that is over. Pure.
 /// </summary>
 internal static class PriorityFencing
 {
@@ -19,11 +20,18 @@ internal static class PriorityFencing
     /// <summary>Whether a node lets the other of two fence first.</summary>
     public static bool Yields(ClusterSnapshot snapshot, string self, string target)
     {
-        var own = WeightOf(snapshot, self);
-        var others = WeightOf(snapshot, target);
+        var needed = SolelyNeeded(snapshot, self, target);
+        var own = (needed.Contains(self), WeightOf(snapshot, self));
+        var others = (needed.Contains(target), WeightOf(snapshot, target));
         // Both compare the same, so exactly one of them waits.
-        return own != others ? own < others : string.CompareOrdinal(self, target) > 0;
+        return own != others ? own.CompareTo(others) < 0 : string.CompareOrdinal(self, target) > 0;
     }
+
+    /// <summary>A core of 0.4.0 does not count these, and the two must agree.</summary>
+    private static List<string> SolelyNeeded(ClusterSnapshot snapshot, string self, string target) =>
+        snapshot.Reports.GetValueOrDefault(self)?.Version == snapshot.Reports.GetValueOrDefault(target)?.Version
+            ? [.. NeededNodes.Needs(snapshot).Where(need => need.Nodes.Length == 1).Select(need => need.Nodes[0])]
+            : [];
 
     /// <summary>
     /// One more for each resource and for each promoted one, so that these win where nobody has given priorities.
