@@ -88,7 +88,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
             case ResourceAction.Demote:
                 await local.DemoteAsync(cancellationToken);
                 break;
-            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == Outdating.Command:
+            case ResourceAction.Notify when Outdating.IsAskedBy(operation):
                 answer = await Outdating.RunAsync(resource, _parts.Module, cancellationToken);
                 break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "repair":
@@ -110,7 +110,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
             _watch.Set(operation.Resource, resource);
         }
 
-        return seen with { Reason = answer ?? seen.Reason };
+        return answer is null ? seen : seen with { Outcome = Outcome.Ok, Reason = answer };
     }
 
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(

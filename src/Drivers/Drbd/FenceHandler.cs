@@ -23,7 +23,7 @@ internal sealed class FenceHandler(string client, string folder, string dataFold
             {Choice([.. resource.Spec.PeersOf(resource.Node)])}
             mkctl='{client}' marks='{Path.Combine(folder, resource.Spec.Name)}'
             mirrored='{new MirrorRecord(dataFolder, resource.Spec.Name).Path}'
-            reason='DRBD on {resource.Node} has lost it'
+            node={resource.Node} reason='DRBD on {resource.Node} has lost it'
             set -- {resource.Name}
             {script.ReadToEnd()}
             """;

@@ -1,4 +1,5 @@
 using Microkernel.Driver;
+using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Kernel;
 
 namespace Microkernel.Drivers.Drbd;
@@ -9,15 +10,18 @@ namespace Microkernel.Drivers.Drbd;
 /// </summary>
 internal static class Outdating
 {
-    public const string Command = "admin-outdate";
-
     /// <summary>The two answers. An earlier driver passes the command over, and gives neither.</summary>
     public const string Done = "outdated", StillConnected = "connected";
+
+    private const string Command = "admin-outdate";
+
+    public static bool IsAskedBy(ResourceOperation operation) =>
+        operation.Action == ResourceAction.Notify && operation.Meta.GetValueOrDefault("command") == Command;
 
     /// <summary>Why the copy must not be marked; null if it may. Pure.</summary>
     public static string? Objection(DrbdResource resource, DrbdState state) => state switch
     {
-        _ when resource.Spec.Hosts.Count > 2 => $"a third node could make the copy on {resource.Node} current again",
+        _ when resource.Spec.Hosts.Count > 2 => ThirdNode(resource.Node),
         { IsPrimary: true } => $"{resource.Name} is promoted on {resource.Node}",
         _ when state.Replications.Any(peer => peer.PeerDisk == "Outdated") =>
             $"the copy on {resource.Node} is the only current one",
@@ -30,12 +34,17 @@ internal static class Outdating
 
     /// <summary>
     /// It does not wait for the connection to end. The asking host may have reconnected meanwhile, and if the next loss
-    /// is its death, this copy is needed.
+    /// is its death, this copy is needed. One that is down needs no mark: it starts as Consistent, and is not promoted
+    /// until it has met its peer.
     /// </summary>
     /// <exception cref="ResourceActionException">The copy must not be marked, or DRBD refuses.</exception>
     public static async Task<string> RunAsync(DrbdResource resource, DrbdModule module, CancellationToken deadline)
     {
-        var state = await LookAsync();
+        if (await module.LookAsync(resource.Spec.Name, deadline) is not { } state)
+        {
+            return resource.Spec.Hosts.Count > 2 ? throw new ResourceActionException(ThirdNode(resource.Node)) : Done;
+        }
+
         if (Objection(resource, state) is { } objection)
         {
             throw new ResourceActionException(objection);
@@ -56,6 +65,8 @@ internal static class Outdating
         async Task<DrbdState> LookAsync() => await module.LookAsync(resource.Spec.Name, deadline)
             ?? throw new ResourceActionException($"{resource.Name} does not run on {resource.Node}");
     }
+
+    private static string ThirdNode(string node) => $"a third node could make the copy on {node} current again";
 
     private static bool IsApart(DrbdState state) => !state.Connections.Any(connection => connection.IsConnected);
 }

@@ -33,7 +33,7 @@ public class DrbdTests
         cluster.Answer<InstructResourceRequest>(
             _ => new InstructResourceResponse { Succeeded = succeeded, Reason = reason });
 
-        var run = await cluster.RunAsync("drbd", "outdate", "disk", "--node", "vapp2");
+        var run = await cluster.RunAsync("drbd", "outdate", "disk", "--node", "vapp2", "--for", "vapp1");
 
         Assert.Equal((exitCode, "vapp2"), (run.ExitCode, Assert.Single(Instructions(cluster)).Node));
     }

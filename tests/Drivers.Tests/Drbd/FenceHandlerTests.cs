@@ -11,7 +11,7 @@ public sealed class FenceHandlerTests : IDisposable
     private const string Fence = Insist + " --expires";
     private const string Spare = Insist + " --unless-stopped disk";
 
-    private const string Outdate = "drbd outdate disk --node n2";
+    private const string Outdate = "drbd outdate disk --node n2 --for n1";
 
     private readonly TestFolder _folder = new();
     private readonly FenceHandler _handler;
@@ -56,6 +56,16 @@ public sealed class FenceHandlerTests : IDisposable
         var ended = await RunAsync(Resource("n1", "n2"), "exit 4", outdate: $"test -e {_folder.File("asked")}");
 
         Assert.Equal((4, Fence), (ended, Asked()));
+    }
+
+    [Fact]
+    public async Task Outdating_WhoseProgramIsKilled_IsRepeated()
+    {
+        var firstIsKilled = $"[ $(wc -l <{_folder.File("outdated")}) = 2 ] || kill -KILL $$";
+
+        var ended = await RunAsync(Resource("n1", "n2"), "exit 0", outdate: firstIsKilled);
+
+        Assert.Equal((4, false), (ended, File.Exists(_folder.File("asked"))));
     }
 
     [Fact]

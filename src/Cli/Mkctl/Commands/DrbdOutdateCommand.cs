@@ -10,6 +10,9 @@ internal sealed class DrbdOutdateCommand : ClusterCommand
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>With its default settings, DRBD needs so long to notice a dead link.</summary>
+    private static readonly TimeSpan RetryTime = TimeSpan.FromSeconds(21);
+
     private readonly Argument<string> _resource = new("RESOURCE")
     {
         Description = "The resource, by its name in the cluster.",
@@ -18,6 +21,13 @@ internal sealed class DrbdOutdateCommand : ClusterCommand
     private readonly Option<string> _node = new("--node")
     {
         Description = "The node whose copy is marked.",
+        HelpName = "NODE",
+        Required = true,
+    };
+
+    private readonly Option<string> _for = new("--for")
+    {
+        Description = "The node that wants to write alone.",
         HelpName = "NODE",
         Required = true,
     };
@@ -31,16 +41,17 @@ internal sealed class DrbdOutdateCommand : ClusterCommand
     {
         Add(_resource);
         Add(_node);
+        Add(_for);
     }
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl drbd outdate disk --node vapp2", "Waits until vapp2 has lost the connection too, and marks its copy."),
+        ("mkctl drbd outdate disk --node vapp2 --for vapp1", "Marks the copy once vapp2 has lost the connection too."),
     ];
 
-    /// <summary>With its default settings, DRBD needs so long to notice a dead link.</summary>
-    protected override TimeSpan DefaultTimeout => TimeSpan.FromSeconds(21);
+    /// <summary>A busy host answers late, and would be fenced if nobody waited for it.</summary>
+    protected override TimeSpan DefaultTimeout => TimeSpan.FromMinutes(4);
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
@@ -50,12 +61,13 @@ internal sealed class DrbdOutdateCommand : ClusterCommand
             Node = session.Value(_node)!,
             Resource = session.Value(_resource),
             Command = "admin-outdate",
+            AskingNode = session.Value(_for)!,
         };
         var time = session.Terminal.Time;
         var began = time.GetTimestamp();
         while (true)
         {
-            var mayRetry = time.GetElapsedTime(began) < (session.GivenTimeout ?? DefaultTimeout);
+            var mayRetry = time.GetElapsedTime(began) < (session.GivenTimeout ?? RetryTime);
             var answer = await TryAsync(session, request, mayRetry, cancellation);
             if (answer is { Succeeded: true, Reason: "outdated" })
             {

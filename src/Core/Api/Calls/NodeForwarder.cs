@@ -24,19 +24,18 @@ internal sealed class NodeForwarder(INodeClients nodes, ClusterTracker tracker, 
         }
     }
 
-    /// <summary>Makes a call about a node's resources, which ends as soon as the node is fenced.</summary>
+    /// <summary>Makes a call about a node's resources, which ends as soon as the node is offline.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is.</exception>
-    public async Task<T> UnlessFencedAsync<T>(string node, Func<CancellationToken, Task<T>> call, CancellationToken ct)
+    public async Task<T> UnlessOfflineAsync<T>(string node, Func<CancellationToken, Task<T>> call, CancellationToken ct)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ct);
-        var fenced = tracker.WaitUntilAsync(
-            now => now.Members.GetValueOrDefault(node) is { State: Node.V1.MemberState.Offline, Proof: not null },
-            over.Token);
-        var answer = fenced.IsCompleted ? null : call(over.Token);
-        var first = answer is null ? fenced : await Task.WhenAny(answer, fenced);
+        var gone = tracker.WaitUntilAsync(
+            now => now.Members.GetValueOrDefault(node)?.State == Node.V1.MemberState.Offline, over.Token);
+        var answer = gone.IsCompleted ? null : call(over.Token);
+        var first = answer is null ? gone : await Task.WhenAny(answer, gone);
         await over.CancelAsync();
         ct.ThrowIfCancellationRequested();
-        return first == answer ? await answer : throw CallErrors.Precondition($"{node} is fenced, and runs nothing");
+        return first == answer ? await answer : throw CallErrors.Precondition($"{node} is offline, and runs nothing");
     }
 
     /// <summary>Answers a call here, or with what the other node's core answers, well or badly.</summary>

@@ -1,6 +1,7 @@
 using Grpc.Core;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Claiming;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
@@ -15,7 +16,7 @@ namespace Microkernel.Api.Operations;
 /// </summary>
 internal sealed class AgentCommandRunner(
     ClusterTracker tracker, LocalResources local, ResourceWorkers workers, NodeIdentity self, StateWriter writer,
-    SecretVault vault, KernelContext kernel)
+    SecretVault vault, FencingCoordinator fencing, KernelContext kernel)
 {
     /// <summary>Has the agent do it, and waits for its end.</summary>
     /// <exception cref="RpcException">Nothing was done; the table of the method says which code means what.</exception>
@@ -38,7 +39,7 @@ internal sealed class AgentCommandRunner(
         {
             await AdmitTestAsync(request);
         }
-        else if (local.Find(request.Resource) is not { State: RecordedState.Started })
+        else if (request.AskingNode.Length == 0 && local.Find(request.Resource) is not { State: RecordedState.Started })
         {
             throw new RpcException(new Status(
                 StatusCode.FailedPrecondition, $"{request.Resource} is not active on {self.Node}"));
@@ -52,7 +53,8 @@ internal sealed class AgentCommandRunner(
             Notification = { request.Arguments },
         };
         action.Notification["command"] = request.Command;
-        var result = await workers.ExecuteOwnAsync(action);
+        var result = await workers.ExecuteOwnIfAsync(action, () => !MayLosePower(request.AskingNode))
+            ?? throw new RpcException(new Status(StatusCode.Unavailable, $"{request.AskingNode} is being fenced"));
         if (result.Succeeded && ManualActionPolicy.ActionOf(request) == "stop")
         {
             await MarkTestedAsync(request.Resource, null);
@@ -70,6 +72,10 @@ internal sealed class AgentCommandRunner(
             Duration = result.Duration,
         };
     }
+
+    /// <summary>What this node gives up for such a node, neither would have in the end.</summary>
+    private bool MayLosePower(string node) =>
+        fencing.MayLosePower(node) || tracker.Current.Members.GetValueOrDefault(node)?.State == MemberState.Offline;
 
     /// <summary>A start or promotion claims first and compares then, so of two at once one is refused.</summary>
     private async Task AdmitTestAsync(InstructResourceRequest request)

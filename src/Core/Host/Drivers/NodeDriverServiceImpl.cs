@@ -132,7 +132,7 @@ internal sealed class NodeDriverServiceImpl(
     }
 
     private Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken ct) =>
-        forwarder.UnlessFencedAsync(
+        forwarder.UnlessOfflineAsync(
             request.Node,
             end => forwarder.OnAsync(
                 request.Node, other => new Client(other).InstructResourceAsync(request, cancellationToken: end),

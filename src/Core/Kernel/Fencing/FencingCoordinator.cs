@@ -29,7 +29,8 @@ internal sealed class FencingCoordinator(
     public bool IsBeingFenced(string node) => _underWay.Contains(node);
 
     /// <summary>Whether that is so, or a request of an expired decision may yet land.</summary>
-    public bool MayLosePower(string node) => IsBeingFenced(node) || LateRequests.MayHit(tracker.Current, node);
+    public bool MayLosePower(string node) =>
+        IsBeingFenced(node) || late.HasOwnFor(node) || LateRequests.MayHit(tracker.Current, node);
 
     /// <summary>Fences a node and records the result. Returns what went wrong; null when it is proven off.</summary>
     public async Task<string?> FenceAsync(FencingRequest request, CancellationToken ct)

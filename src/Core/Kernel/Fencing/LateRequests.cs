@@ -20,6 +20,9 @@ internal sealed class LateRequests(TimeProvider time) : Controller, IReportSourc
     public static bool MayHit(ClusterSnapshot snapshot, string node) => IsOnline(snapshot, node)
         && snapshot.Reports.Any(report => report.Value.MayLosePower.Contains(node) && IsOnline(snapshot, report.Key));
 
+    /// <summary>Whether this node has such a request, which the store may not show yet.</summary>
+    public bool HasOwnFor(string node) => _until.ContainsKey(node);
+
     public void Add(ClusterSnapshot snapshot, string node)
     {
         _until[node] = time.Uptime() + FenceRace.TimeToAct(snapshot, node);

@@ -28,7 +28,7 @@ internal sealed partial class ResourceWorker
         ActAsync(() => RunAsync(request, isOfLeader));
 
     /// <summary>Carries out an action of this node, unless its reason has gone while it waited for its turn.</summary>
-    public Task ExecuteIfAsync(ExecuteRequest request, Func<bool> isWanted) =>
+    public Task<Node.V1.ExecuteResponse?> ExecuteIfAsync(ExecuteRequest request, Func<bool> isWanted) =>
         ActAsync(async () => isWanted() ? await RunAsync(request, isOfLeader: false) : null);
 
     /// <summary>Stops or starts a claimed instance without a leader. Returns whether that was done.</summary>

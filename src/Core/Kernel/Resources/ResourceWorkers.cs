@@ -48,8 +48,9 @@ internal sealed class ResourceWorkers(
         Of(request.Resource).ExecuteAsync(new(request) { OperationId = $"{Guid.NewGuid():N}" }, isOfLeader: false));
 
     /// <inheritdoc cref="ResourceWorker.ExecuteIfAsync"/>
-    public Task ExecuteOwnIfAsync(ExecuteRequest request, Func<bool> isWanted) => context.InvokeAsync(() =>
-        Of(request.Resource).ExecuteIfAsync(new(request) { OperationId = $"{Guid.NewGuid():N}" }, isWanted));
+    public Task<Node.V1.ExecuteResponse?> ExecuteOwnIfAsync(ExecuteRequest request, Func<bool> isWanted) =>
+        context.InvokeAsync(() =>
+            Of(request.Resource).ExecuteIfAsync(new(request) { OperationId = $"{Guid.NewGuid():N}" }, isWanted));
 
     public override void Watch(Triggers on)
     {

@@ -57,10 +57,10 @@ internal sealed partial class HostFilter(string folder, string linkFolder)
     }
 
     private static string WithRule(string text) => Setting.IsMatch(text)
-        ? Setting.Replace(text, found => $"{found.Groups["key"]}[ {GuestVolumes.LvmRule},"
+        ? Setting.Replace(text, found => $"{found.Groups["key"]}[ {GuestLinks.LvmRule},"
             + (found.Groups["single"].Success ? $" {found.Groups["single"]} ]" : ""))
         : $"{text}\n# Microkernel: what is on a guest's volume belongs to the guest.\n"
-            + $"devices {{\n\tglobal_filter = [ {GuestVolumes.LvmRule} ]\n}}\n";
+            + $"devices {{\n\tglobal_filter = [ {GuestLinks.LvmRule} ]\n}}\n";
 
     /// <summary>Puts the rule before the site's own, and changes no other byte.</summary>
     private void AddRule()
@@ -70,7 +70,7 @@ internal sealed partial class HostFilter(string folder, string linkFolder)
                 Text: File.ReadAllText(file.FullName, Encoding.Latin1)))
             .ToList();
         var (path, text) = files.FirstOrDefault(file => Setting.IsMatch(file.Text), files.LastOrDefault());
-        if (path is not null && !Comment.Replace(text, "").Contains(GuestVolumes.LvmRule, StringComparison.Ordinal))
+        if (path is not null && !Comment.Replace(text, "").Contains(GuestLinks.LvmRule, StringComparison.Ordinal))
         {
             DurableFile.Replace(path, Encoding.Latin1.GetBytes(WithRule(text)), File.GetUnixFileMode(path));
         }

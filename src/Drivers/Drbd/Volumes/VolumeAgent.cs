@@ -17,7 +17,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
     private readonly ConcurrentDictionary<string, RunningVolume> _running = [];
     private readonly VolumeNumbers _numbers = new(setup.Session);
-    private readonly HostFilter _filter = new("/etc/lvm", Linux.GuestVolumes.LinkFolder);
+    private readonly HostFilter _filter = new("/etc/lvm", Linux.GuestLinks.Folder);
 
     public string Name => PoolCatalogue.Volume.Name;
 
@@ -48,6 +48,8 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
             {
                 ResourceAction.Stop => new(Outcome.Ok, ResourceState.Stopped),
                 ResourceAction.Monitor => new(Outcome.NotRunning, ResourceState.Stopped),
+                _ when Outdating.IsAskedBy(operation) && await parts.Module.LookAsync(name, cancellationToken) is null
+                    => new(Outcome.Ok, ResourceState.Stopped, Outdating.Done),
                 _ => new(Outcome.Failed, ResourceState.Stopped, $"{name} does not run on {operation.Node}"),
             };
         }
@@ -157,9 +159,10 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
     private async Task RenewAsync(DrbdResource resource, string secret, NodeFacts? peer, CancellationToken deadline)
     {
-        var last = replication.Resources.FirstOrDefault(one => one.Name == resource.Name)?.Last;
         try
         {
+            var last = replication.Resources.FirstOrDefault(one => one.Name == resource.Name)?.Last
+                ?? await parts.Module.LookAsync(resource.Name, deadline);
             await resource.Volume!.Secret.FollowAsync(
                 secret, peer, isAlone: last?.StandingAlone.Any() ?? true,
                 connects => parts.LocalNodeOf(resource).RenewSecretAsync(configFolder, secret, connects, deadline));

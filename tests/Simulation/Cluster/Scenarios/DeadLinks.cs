@@ -3,6 +3,7 @@ using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
 using static Simulation.Cluster.Scenarios.Script;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Simulation.Cluster.Scenarios;
 
@@ -68,16 +69,54 @@ internal static class DeadLinks
         Restore(script);
     }
 
+    [Scenario(2, Hazards.StaleData)]
+    public static void Primary_AnswersAgainBeforeItsBoardActs_ThePeerStillTakesOver(Script script)
+    {
+        var world = script.World;
+        var (boards, _, _) = Boards.Install(script);
+        var (primary, peer) = InSync(script);
+        boards.ActsAfterMs[primary] = world.HazardRandom.Next(5000, 15_000);
+        boards.Unplugged.Add(primary);
+        script.Isolate(primary);
+        world.Truth.Data.IsLinkDead = true;
+        script.Within(180, () => boards.LastAcceptedMs > 0);
+
+        script.Heal();
+        RunHandler(world, primary, peer, answer: null);
+
+        script.Within(180, () => !primary.HasPower && IsPrimary(peer));
+    }
+
+    [Scenario(2, Hazards.StaleData)]
+    public static void Peer_HasStoppedItsCopyMeanwhile_ItsDriverIsStillAsked(Script script)
+    {
+        var (primary, peer) = InSync(script);
+        script.Change(Kind.Node, peer.Name, node => node.Node.Standby = true, force: true);
+        script.Within(180, () => !peer.Active.Contains(ClusterManifest.Replica));
+        script.Wait(5);
+
+        script.World.Truth.Data.IsLinkDead = true;
+        RunHandler(script.World, primary, peer, answer: null);
+
+        script.Within(5, () => script.World.Truth.Data.IsOutdated(peer));
+    }
+
+    private static (SimulatedHost Primary, SimulatedHost Peer) InSync(Script script)
+    {
+        var world = script.World;
+        script.Within(180, () => script.IsWhole && world.Hosts.All(world.Truth.Data.IsCurrent));
+        script.Settle();
+        var primary = script.PlaceOf(ClusterManifest.Promoted);
+        return (primary, world.Hosts.Single(host => host != primary));
+    }
+
     private static bool IsPrimary(SimulatedHost host) => host.Active.Contains(ClusterManifest.Promoted);
 
     private static (SimulatedHost Primary, SimulatedHost Peer) Strike(
         Script script, Action<SimulatedHost, SimulatedHost> fault)
     {
         var world = script.World;
-        script.Within(180, () => script.IsWhole && world.Hosts.All(world.Truth.Data.IsCurrent));
-        script.Settle();
-        var primary = script.PlaceOf(ClusterManifest.Promoted);
-        var peer = world.Hosts.Single(host => host != primary);
+        var (primary, peer) = InSync(script);
         world.Truth.Data.IsLinkDead = true;
         RunHandler(world, primary, peer, answer: null);
         world.RunUntil(world.NowMs + world.HazardRandom.Next(StepsMs), null);
@@ -107,7 +146,12 @@ internal static class DeadLinks
         {
             Task<InstructResourceResponse>? asked = null;
             core.Process.Do(() => asked = core.Get<AgentCommandRunner>()
-                .InstructAsync(new() { Resource = ClusterManifest.Replica, Command = "admin-outdate" }));
+                .InstructAsync(new()
+                {
+                    Resource = ClusterManifest.Replica,
+                    Command = "admin-outdate",
+                    AskingNode = primary.Name,
+                }));
             answer = (core, asked);
         }
 
