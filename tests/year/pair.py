@@ -2,9 +2,9 @@
 import itertools
 import time
 from contextlib import suppress
-from datetime import datetime
 from functools import partial
 
+import diary
 import observers
 import person
 import status
@@ -27,6 +27,7 @@ class Pair:
         self.site = site
         self.hosts = site.hosts
         self.folder = folder
+        self.note = partial(diary.note, folder)
         self.versions = itertools.count(2)
         self.clients = stack.create_clients(self.note)
         self.processes = observers.Processes(self.hosts, stack.services_on, self.note)
@@ -52,10 +53,6 @@ class Pair:
         if not self.settles():
             raise Failure(f"the new pair does not come to rest: {self.unrest}")
         self.judged_until = time.time()
-
-    def note(self, text):
-        with open(self.folder / "diary", "a", encoding="utf-8") as diary:
-            diary.write(f"{datetime.now():%T} {text}\n")
 
     def do(self, host, command, may_wait=True):
         """Runs a command that has to succeed. One that is refused for a link that has just returned is repeated."""
@@ -112,9 +109,8 @@ class Pair:
 
     def end_quarantine(self, desk):
         """Three fencings in an hour put a host into standby. Ours stand for three in a year."""
-        for problem in status.read(desk).get("problems", []):
-            if problem["code"] == "MK-NODE-QUARANTINED":
-                self.attempt(desk, f"mkctl unstandby {problem['about']['name']}")
+        for name in status.quarantined(status.read(desk)):
+            self.attempt(desk, f"mkctl unstandby {name}")
 
     def find_unrest(self):
         yield from (f"{host} is off" for host in self.hosts if not host.is_on)

@@ -43,6 +43,10 @@ def unrest(shown):
     yield from (problem["message"] for problem in shown.get("problems", []) if problem["code"] in PASSING)
 
 
+def quarantined(shown):
+    return [one["about"]["name"] for one in shown.get("problems", []) if one["code"] == "MK-NODE-QUARANTINED"]
+
+
 def has_unsteady_link(shown):
     return any(obstacle.get("code") == "MK-LINK-UNSTEADY"
                for resource in shown.get("resources", []) for obstacle in resource.get("obstacles", []))

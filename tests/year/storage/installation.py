@@ -26,7 +26,11 @@ def copy_programs(host, *names):
 def prepare(host):
     configure_networks(host)
     copy_programs(host, "ledger", "watch-host", "prepare-host")
-    host.run("prepare-host; apt-get update; apt-get install --yes --no-install-recommends "
+    host.run("prepare-host")
+
+
+def install_packages(host):
+    host.run("apt-get update; apt-get install --yes --no-install-recommends "
              "microkernel microkernel-driver-drbd microkernel-driver-iscsi")
     host.run("systemctl mask --now nfs-server nfsdcld; rpc.nfsd 0; sync")
 
@@ -37,7 +41,7 @@ def try_fence_device(host):
     until("its return", lambda: host.succeeds("mkctl status | grep 'all is well'"), pause=3)
 
 
-def declare_services(first, second):
+def declare_ledger(first, second):
     pool = " ".join(f"{host}=/dev/mapper/pool-ubdb --address {host}={SUBNETS[ADMIN]}.{host.number}"
                     for host in (first, second))
     for command in (
@@ -46,10 +50,17 @@ def declare_services(first, second):
         "create group books data-files",
         "create resource ledger-app systemd:ledger --group books",
         f"create resource ledger-ip ocf:heartbeat:IPaddr2 ip={LEDGER} cidr_netmask=24 --group books --wait",
+        "enable books --wait",
+    ):
+        first.run(f"mkctl {command}")
+
+
+def declare_exports(first):
+    for command in (
         f"create volume share fast:100M --directory /srv/share --nfs 10.1.4.0/24 --address {SHARE}/24",
         "set share-nfs options=rw,no_root_squash --force",
         f"create volume lun fast:100M --iscsi {INITIATOR} --address {LUN}/24",
-        "enable books share-ip lun-ip --wait",
+        "enable share-ip lun-ip --wait",
     ):
         first.run(f"mkctl {command}")
 
@@ -68,8 +79,10 @@ def use_exports(client):
 
 def install(site):
     each(site.hosts, prepare)
+    each(site.hosts, install_packages)
     form(*site.hosts)
     for host in site.hosts:
         try_fence_device(host)
-    declare_services(*site.hosts)
+    declare_ledger(*site.hosts)
+    declare_exports(site.hosts[0])
     use_exports(site.servers[2])

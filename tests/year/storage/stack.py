@@ -19,12 +19,15 @@ SHARED = {
     **dict.fromkeys(["host_hang", "kernel_panic", "power_cut_with_bmc", "service_switch", "both_switches"],
                     costs.EVERY_CLIENT),
 }
+# The third host's TCP doubles its wait after each attempt, so it can stay away as long again after a switch is back.
+BACKS_OFF_SECONDS = {"service_switch": 2 * 15, "both_switches": 2 * 27}
 
 
 def shared_events():
     for name, interrupts in SHARED.items():
         event = Applications.events[name]
-        yield name, replace(event, on=event.on and "ledger", interrupts=interrupts)
+        yield name, replace(event, on=event.on and "ledger", interrupts=interrupts,
+                            unnoticed=BACKS_OFF_SECONDS.get(name, event.unnoticed))
 
 
 class Storage(Stack):
