@@ -170,6 +170,39 @@ public sealed class VerdictTests
     });
 
     [Theory]
+    [InlineData(8)]
+    [InlineData(120)]
+    public void Cluster_ThatIsStoppedAndSlowToStart_PagesNobody(int stoppedSeconds) => Play(stage =>
+    {
+        var script = stage.Then(Follower).Script;
+        var state = new NotifyState();
+        void SetLeave(bool leave, int seconds)
+        {
+            script.Ask(
+                script.Leader, core => core.Operations.SetLeave(new() { AllNodes = true, Leave = leave }, Script.Call));
+            for (var second = 0; second < seconds; second++, script.Wait(1))
+            {
+                // The drivers of a pair have something to report while they start.
+                var status = Script.Status(script.Leader);
+                status.Problems.Add(new Problem
+                {
+                    Code = "MK-DRBD-DISCONNECTED",
+                    Severity = Warning,
+                    About = new() { Kind = "Resource", Name = "db" },
+                });
+                IncidentTracker.Advance(state, status, [], []);
+            }
+        }
+
+        SetLeave(true, stoppedSeconds);
+        stage.Bench.Milliseconds = _ => 15_000;
+        SetLeave(false, 90);
+
+        Assert.Contains("db@", stage.Places, StringComparison.Ordinal);
+        Assert.Equal(Warning, state.Outbox.Max(letter => letter.Notification.Severity));
+    });
+
+    [Theory]
     [InlineData("etcd:gateway", Available)]
     [InlineData("ocf:heartbeat:mariadb", Available)]
     [InlineData("ocf:heartbeat:pgsqlms", Degraded)]

@@ -27,11 +27,13 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
     private ILookup<string, ResourceStatus> Resources => field ??= status.Resources.ToLookup(one => one.Name);
 
     /// <summary>Whether the last thing that happened to a resource that is down was a request.</summary>
-    public bool Include(ResourceStatus resource) => !_isTroubled && resource.Failures.Count == 0
+    public bool Include(ResourceStatus resource) => IsUntroubled(resource)
         && (snapshot.Find(Kind.Resource, resource.Name)?.Metadata.Revision > _lastSurprise
             || snapshot.Find(Kind.Group, resource.Group)?.Metadata.Revision > _lastSurprise
             || resource.State is RunState.Stopping or RunState.Demoting
             || LastInterruptionOf(resource) > _lastSurprise);
+
+    public bool IsUntroubled(ResourceStatus resource) => !_isTroubled && resource.Failures.Count == 0;
 
     /// <summary>Whether its only hosts are drained, or its first start waits for the end of a maintenance.</summary>
     public bool AwaitsOperator(ResourceStatus resource) =>

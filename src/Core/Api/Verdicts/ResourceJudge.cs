@@ -1,4 +1,5 @@
 using Microkernel.Kernel.Attributes;
+using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model.Agents;
 using Microkernel.Scheduling.Plans;
@@ -17,7 +18,7 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
 {
     /// <summary>Whether all that could be done has been done: what is missing then will not come by itself.</summary>
     private readonly bool _isAtRest = status.Transition is null && plan is not { Actions.Count: > 0 }
-        && status.Nodes.All(node => node.State != NodeState.Joining);
+        && status.Nodes.All(node => node.State != NodeState.Joining) && !IsAboutToJoin(snapshot, status.Node);
 
     private readonly PlannedOutages _planned = new(status, snapshot, plan);
 
@@ -35,9 +36,11 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
     {
         var (availability, reason) = Compare(resource);
         var isFault = availability is not (Availability.Available or Availability.Stopped);
-        var isTransient = isFault && status.Quorate && !_isAtRest && resource.State != RunState.Unclean
-            && (last is not { Transient: false } || last.Availability != availability);
-        var isRequested = availability == Availability.Down && _planned.Include(resource);
+        var hasLasted = last is { Transient: false } && last.Availability == availability
+            && (!last.Planned || _planned.AwaitsOperator(resource));
+        var isTransient = isFault && status.Quorate && !_isAtRest && resource.State != RunState.Unclean && !hasLasted;
+        var isRequested = availability == Availability.Down
+            && (_planned.Include(resource) || (last is { Planned: true } && _planned.IsUntroubled(resource)));
         isTransient |= isRequested && _planned.AwaitsFirstPrimary(resource);
         return new Verdict
         {
@@ -47,6 +50,11 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
             Planned = isRequested && (isTransient || _planned.AwaitsOperator(resource)),
         };
     }
+
+    /// <summary>Whether a node that has left is wanted back. Its core must be running.</summary>
+    private static bool IsAboutToJoin(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node) is { State: Node.V1.MemberState.Offline, Proof: null }
+        && !GracefulLeave.IsWantedOf(snapshot, node);
 
     private (Availability, string) Compare(ResourceStatus resource)
     {

@@ -128,7 +128,8 @@ internal static class Outages
             {
                 Begin(incident, resource.Name, null);
             }
-            else if (own.TryGetValue(Topics.OfResource(resource.Name), out var topic)
+            else if ((resource.Verdict is not { Planned: true }
+                    && own.TryGetValue(Topics.OfResource(resource.Name), out var topic))
                 || own.TryGetValue(Topics.Transition, out topic))
             {
                 Begin(incident, resource.Name, topic.Name == Topics.Transition ? null : topic.Touched);
