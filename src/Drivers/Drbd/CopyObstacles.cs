@@ -30,7 +30,7 @@ internal static class CopyObstacles
         }
 
         // A connected copy catches up by itself, and the attribute "needs:" has a drain wait for that.
-        if (state.IsConnected)
+        if (state.IsConnected || resource.IsLastGoodCopy)
         {
             return null;
         }

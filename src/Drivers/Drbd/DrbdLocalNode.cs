@@ -264,6 +264,7 @@ internal sealed class DrbdLocalNode(
         {
             fencing.NoteCopylessPeer(resource);
             await DeclareNewestAsync(deadline);
+            resource.IsKept = true;
         }
     }
 

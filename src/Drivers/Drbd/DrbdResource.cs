@@ -68,6 +68,9 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     public bool IsVouchedFor => Last is { MayBeOld: true, IsConnected: false } && !_hasMetPeer
         && Volume?.Volume is { } volume && PeerCopy.Of(this).VouchesFor(volume) && !LaggingPeer.IsPeerAhead(this);
 
+    /// <summary>Whether an administrator has just chosen this copy, whatever its peer had written.</summary>
+    public bool IsKept { get; set; }
+
     /// <summary>A setting that puts the data at risk, as of the last look.</summary>
     public ResourceProblem? UnsafeSetting { get; set; }
 
@@ -141,6 +144,11 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
         }
     }
 
+    /// <summary>Whether this copy may be promoted, and those of the peers that are online may not.</summary>
+    public bool IsLastGoodCopy => PromotionScore is not null
+        && Nodes.Where(facts => facts.Online && OtherCopies.Contains(facts.Name)).ToList() is [_, ..] peers
+        && peers.TrueForAll(peer => !peer.Attributes.ContainsKey($"promotion:{name}"));
+
     /// <summary>Returns whether a finding keeps this copy from being promoted.</summary>
     public bool IsHeldBack(DrbdState state) => FindingPolicy.ForbidsPromotion(
         Finding, state,
@@ -192,6 +200,13 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
             return (Suspended, $"I/O waits: the disk in {node} has stopped answering, and has not failed either");
         }
 
+        if (state.Disks.Any(disk => disk.IsLost) && LaggingPeer.IsAhead(this, node))
+        {
+            return (Diskless,
+                $"{node} has lost its disk, which has writes that the other copy lacks. A new disk would give those up."
+                + $" If the old one can be brought back: drbdadm attach {spec.Name}");
+        }
+
         if (state.StandingAlone.ToList() is { Count: > 0 } alone)
         {
             return (StandAlone,
@@ -206,14 +221,16 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
         }
 
         var missing = state.Connections.Where(connection => !connection.IsConnected).ToList();
-        if (AwaitsPeer(state) && missing.Count > 0)
+        var isPeerDiskless = state.Replications.Any(peer => peer.PeerDisk == "Diskless");
+        if (AwaitsPeer(state) && (missing.Count > 0 || isPeerDiskless))
         {
             var command = Volume is null ? $"drbd resolve {name.Split(':')[0]}" : $"pool resolve {Volume.Volume.Pool}";
             var wayOut = UnmetCopies(state, Nodes).Count > 0
                 ? ""
                 : $". Only if that is lost for good: mkctl {command} --keep {node}";
+            var awaited = missing.Count > 0 ? NamesOf(missing) : $"the disk of {NamesOf(state.Connections)}";
             return (Disconnected,
-                $"{node} is not promoted until it has met {NamesOf(missing)}, whose data may be newer{wayOut}");
+                $"{node} is not promoted until it has met {awaited}, whose data may be newer{wayOut}");
         }
 
         var suspended = IoSuspendReason.Describe(

@@ -4,12 +4,13 @@ using Microkernel.Drivers.Drbd.Kernel;
 namespace Microkernel.Drivers.Drbd;
 
 /// <summary>
-/// Covers a gap in DRBD 8.4: the target of a resync calls itself up to date before its source does. If the connection
-/// breaks in between, the source keeps writing without fencing the target. So the source's view counts. Pure.
+/// Covers two gaps in DRBD 8.4, where a copy calls itself up to date and is not: the target of a resync does so before
+/// its source knows, and an outdated copy does so when it meets a peer without a disk. So the view of the node that was
+/// ahead counts, until the two disks have met. Pure.
 /// </summary>
 internal static class LaggingPeer
 {
-    /// <summary>The attribute in which a node says that its peer is behind. It outlasts the node.</summary>
+    /// <summary>The attribute in which a node says that its peer is behind. It outlasts node and disk.</summary>
     public static AttributeChange[] Attributes(DrbdResource resource)
     {
         if (resource is not { Spec: { Hosts.Count: 2, AsksCore: true }, Last: { Replications.Count: > 0 } state })
@@ -17,20 +18,30 @@ internal static class LaggingPeer
             return [];
         }
 
-        var isAhead = state.IsUpToDate && state.Replications.Any(peer => peer.IsBehind);
-        return isAhead || state.Replications.All(peer => peer.IsCurrent)
+        var isAhead = state.IsUpToDate
+            ? state.Replications.Any(peer => peer.IsBehind) && !IsThisNode(resource, state)
+            : state.Disks.Any(disk => disk.IsLost) && state.Replications.Any(peer => peer.PeerDisk == "Outdated");
+        var isLevel = state.IsUpToDate && state.Replications.All(peer => peer.IsCurrent);
+        AttributeChange[] own = isAhead || isLevel
             ? [new() { Name = NameOf(resource), Value = isAhead ? "true" : "", Lasting = true }]
             : [];
+        return resource.IsKept
+            ? [.. own, new() { Node = PeersOf(resource).Single(), Name = NameOf(resource), Lasting = true }]
+            : own;
     }
 
-    /// <summary>Whether this node has lost a peer that had not yet seen it catch up.</summary>
+    /// <summary>Whether this node cannot see the disk of a peer that had not yet seen it catch up.</summary>
     public static bool IsThisNode(DrbdResource resource, DrbdState state) =>
-        state is { IsPrimary: false, IsUpToDate: true, IsConnected: false }
-        && !state.Replications.Any(peer => peer.IsBehind) && IsPeerAhead(resource);
+        state is { IsPrimary: false, IsUpToDate: true } && IsPeerAhead(resource) && !resource.IsKept
+        && !state.Replications.Any(peer => peer.PeerDisk is "UpToDate" or "Inconsistent" or "Outdated");
 
-    public static bool IsPeerAhead(DrbdResource resource) =>
-        resource.Nodes.IntersectBy(resource.Spec.PeersOf(resource.Node).Select(peer => peer.Node), one => one.Name)
-            .Any(peer => peer.Attributes.ContainsKey(NameOf(resource)));
+    public static bool IsPeerAhead(DrbdResource resource) => PeersOf(resource).Any(peer => IsAhead(resource, peer));
+
+    public static bool IsAhead(DrbdResource resource, string node) =>
+        resource.Nodes.Any(one => one.Name == node && one.Attributes.ContainsKey(NameOf(resource)));
+
+    private static IEnumerable<string> PeersOf(DrbdResource resource) =>
+        resource.Spec.PeersOf(resource.Node).Select(peer => peer.Node);
 
     private static string NameOf(DrbdResource resource) => $"ahead:{resource.Name}";
 }

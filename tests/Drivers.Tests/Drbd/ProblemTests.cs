@@ -190,6 +190,67 @@ public sealed class ProblemTests : IDisposable
         Assert.Equal("MK-DRBD-MISMATCH", CopyObstacles.Of(resource)?.Code);
     }
 
+    [Theory]
+    [InlineData("Connected", "Diskless", false)]
+    [InlineData("Connecting", "DUnknown", false)]
+    [InlineData("Connected", "UpToDate", true)]
+    public void Copy_WhosePeerWasAhead_HasNoScoreUntilItHasMetThatDisk(string link, string peerDisk, bool hasScore)
+    {
+        var resource = Secondary(link, peerDisk, new() { Name = "n2", Attributes = { ["ahead:r0"] = "true" } });
+
+        Assert.Equal(hasScore, resource.PromotionScore is not null);
+        Assert.Equal(!hasScore, $"{resource.Problem}".Contains("--keep n1", StringComparison.Ordinal));
+        Assert.DoesNotContain(LaggingPeer.Attributes(resource), change => change.Value == "true");
+    }
+
+    [Fact]
+    public void Copy_ThatAnAdministratorKeeps_EndsItsPeersClaim()
+    {
+        var resource = Secondary(
+            "Connected", "Diskless", new() { Name = "n2", Attributes = { ["ahead:r0"] = "true" } });
+
+        resource.IsKept = true;
+
+        Assert.NotNull(resource.PromotionScore);
+        Assert.Contains(LaggingPeer.Attributes(resource), change => change is { Node: "n2", Value: "" });
+    }
+
+    [Theory]
+    [InlineData("Outdated", "true")]
+    [InlineData("UpToDate", "unchanged")]
+    public void Node_ThatLosesItsDisk_StaysAhead(string peerDisk, string attribute)
+    {
+        var resource = Secondary("Connected", peerDisk, new());
+        resource.Last = resource.Last! with { Disks = [new DrbdDisk(0, "Diskless", 1000)] };
+
+        Assert.Equal(attribute, LaggingPeer.Attributes(resource).SingleOrDefault()?.Value ?? "unchanged");
+    }
+
+    [Theory]
+    [InlineData("promotion:r0", "MK-DRBD-DISCONNECTED")]
+    [InlineData("problem:r0", null)]
+    public void DisconnectedCopy_TakesOver_OnlyFromAPrimaryThatCannotServe(string attribute, string? obstacle)
+    {
+        var resource = Secondary(
+            "Connecting", "DUnknown", new() { Name = "n2", Online = true, Attributes = { [attribute] = "1" } });
+
+        Assert.Equal(obstacle, CopyObstacles.Of(resource)?.Code);
+    }
+
+    private static DrbdResource Secondary(string connection, string peerDisk, Microkernel.Driver.V1.NodeFacts peer)
+    {
+        var primary = Resource(connection);
+        return new DrbdResource("r0", "n1", primary.Spec)
+        {
+            Nodes = [peer],
+            Last = primary.Last! with
+            {
+                Role = "Secondary",
+                Replications = [primary.Last.Replications[0] with { PeerDisk = peerDisk }],
+            },
+        };
+    }
+
     private static DrbdResource Resource(string connection, params IReadOnlyList<string> suspended)
     {
         var spec = SpecReader.Read(

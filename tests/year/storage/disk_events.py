@@ -1,14 +1,16 @@
 """What happens to disks and volumes."""
+from contextlib import contextmanager
 from time import sleep
 
 import status
 from event import event
 from services.lab import Failure
-from storage.costs import A_MOVE, EVERY_CLIENT
+from storage.costs import A_MOVE, EVERY_CLIENT, LOST_LINK_SECONDS
 from storage.installation import GROUPS
 from waiting import until
 
 FILLER = "/srv/data/filler"
+SPARE = "/dev/microkernel/spare"
 
 
 def await_problem(host, code):
@@ -36,6 +38,46 @@ def disk_fails(pair, host):
 @event(on="ledger", idle=True)
 def idle_disk_fails(pair, host):
     disk_fails(pair, host)
+
+
+@contextmanager
+def only_current_copy_lost(pair, desk):
+    """Yields the primary of a new volume. It has written alone and then lost its disk, and the link has returned."""
+    pair.do(desk, "mkctl create volume spare fast:8M; mkctl enable spare --wait")
+    try:
+        host = until("a primary", lambda: promoted(pair))[0]
+        with host.apart():
+            pair.do(host, f"echo alone | dd of={SPARE} bs=4k conv=sync,fsync oflag=direct")
+            pair.do(host, "drbdadm detach --force spare")
+            until("the demotion", lambda: not promoted(pair), pause=2)
+        until("the connection", lambda: host.run("drbdadm cstate spare") == "Connected", pause=2)
+        sleep(25)
+        if promoted(pair):
+            raise Failure("an outdated copy was promoted")
+        yield host
+    finally:
+        pair.do(desk, "mkctl volume destroy spare --yes")
+
+
+def promoted(pair):
+    return [host for host in pair.hosts if host.run("drbdadm role spare").startswith("Primary")]
+
+
+@event(interrupts=EVERY_CLIENT, seconds=LOST_LINK_SECONDS)
+def disk_drops_out_while_apart(pair, desk):
+    with only_current_copy_lost(pair, desk) as host:
+        pair.do(host, "drbdadm attach spare")
+        primary, = until("a primary", lambda: promoted(pair), pause=2)
+        if not primary.succeeds(f"dd if={SPARE} bs=4k count=1 iflag=direct | grep -q alone"):
+            raise Failure("an acknowledged write is lost")
+
+
+@event(interrupts=EVERY_CLIENT, seconds=LOST_LINK_SECONDS)
+def disk_dies_while_apart(pair, desk):
+    """The administrator accepts the older copy."""
+    with only_current_copy_lost(pair, desk) as host:
+        pair.do(host.other, f"mkctl drbd resolve spare --keep {host.other}")
+        until("the promotion", lambda: promoted(pair) == [host.other], pause=2)
 
 
 @event(on="ledger", interrupts=EVERY_CLIENT, seconds=70, unnoticed=26)

@@ -120,7 +120,7 @@ internal static class DrillView
         {
             page.WriteText(
                 $"The slowest fencing of {loss.Node} took {loss.SlowestFencing.Seconds} s, and the wait after a panic "
-                + $"allows for that. A test measures it again: mkctl fence {loss.Node}");
+                + $"allows for that. While all is well, a test measures it again: mkctl fence {loss.Node}");
         }
     }
 
