@@ -200,7 +200,7 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
             return (Suspended, $"I/O waits: the disk in {node} has stopped answering, and has not failed either");
         }
 
-        if (state.Disks.Any(disk => disk.IsLost) && LaggingPeer.IsAhead(this, node))
+        if (LaggingPeer.HasLostNewerDisk(this, state))
         {
             return (Diskless,
                 $"{node} has lost its disk, which has writes that the other copy lacks. A new disk would give those up."

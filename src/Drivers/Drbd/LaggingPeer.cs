@@ -20,7 +20,7 @@ internal static class LaggingPeer
 
         var isAhead = state.IsUpToDate
             ? state.Replications.Any(peer => peer.IsBehind) && !IsThisNode(resource, state)
-            : state.Disks.Any(disk => disk.IsLost) && state.Replications.Any(peer => peer.PeerDisk == "Outdated");
+            : HasLostDisk(state) && IsPeerOutdated(state);
         var isLevel = state.IsUpToDate && state.Replications.All(peer => peer.IsCurrent);
         AttributeChange[] own = isAhead || isLevel
             ? [new() { Name = NameOf(resource), Value = isAhead ? "true" : "", Lasting = true }]
@@ -37,7 +37,14 @@ internal static class LaggingPeer
 
     public static bool IsPeerAhead(DrbdResource resource) => PeersOf(resource).Any(peer => IsAhead(resource, peer));
 
-    public static bool IsAhead(DrbdResource resource, string node) =>
+    public static bool HasLostNewerDisk(DrbdResource resource, DrbdState state) =>
+        HasLostDisk(state) && (IsPeerOutdated(state) || IsAhead(resource, resource.Node));
+
+    private static bool HasLostDisk(DrbdState state) => state.Disks.Any(disk => disk.IsLost);
+
+    private static bool IsPeerOutdated(DrbdState state) => state.Replications.Any(peer => peer.PeerDisk == "Outdated");
+
+    private static bool IsAhead(DrbdResource resource, string node) =>
         resource.Nodes.Any(one => one.Name == node && one.Attributes.ContainsKey(NameOf(resource)));
 
     private static IEnumerable<string> PeersOf(DrbdResource resource) =>

@@ -43,7 +43,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     /// <summary>Starts what is due after a look, and adds the volume's part to the look's result.</summary>
     public ResourceResult Follow(DrbdResource resource, ResourceResult seen)
     {
-        var attributes = seen.Attributes.ToDictionary(one => one.Name.Split(':')[0]);
+        var attributes = seen.Attributes.ToDictionary(one => one.Node + one.Name.Split(':')[0]);
         attributes["volume"] = new() { Name = $"volume:{resource.Name}" };
         attributes["secret"] = Secret.Attribute;
         attributes["used"] = new() { Name = $"used:{resource.Name}" };
