@@ -47,7 +47,10 @@ def form(first, second):
         first.run(f"mkctl create fence-device bmc{host.number} fence_ipmilan --node {host} "
                   f"ip={host.bmc} lanplus=1 cipher=3 username=admin --secret password", "secret7")
         first.run(f"mkctl set fencinglevel/{host}-1 powerOn=true")
-    first.run("mkctl apply -f -; mkctl notify test", f"""
+
+
+def add_pager(host):
+    host.run("mkctl apply -f -; mkctl notify test", f"""
         kind: Alert
         metadata: {{ name: pager }}
         spec: {{ criticalOnly: true, webhook: {{ url: "http://{PAGER[0]}:{PAGER[1]}/" }} }}""")
@@ -73,5 +76,6 @@ def create_table(hosts):
 def install(hosts):
     each(hosts, prepare)
     form(*hosts)
+    add_pager(hosts[0])
     declare_services(hosts[0])
     create_table(hosts)

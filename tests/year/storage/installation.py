@@ -2,7 +2,7 @@
 from pathlib import Path
 
 from hardware import ADMIN, SUBNETS
-from installation import configure_networks, form
+from installation import add_pager, configure_networks, form
 from services.lab import each
 from waiting import until
 
@@ -81,6 +81,7 @@ def install(site):
     each(site.hosts, prepare)
     each(site.hosts, install_packages)
     form(*site.hosts)
+    add_pager(site.hosts[0])
     for host in site.hosts:
         try_fence_device(host)
     declare_ledger(*site.hosts)
