@@ -28,10 +28,13 @@ internal sealed class NodeCertificateRenewer(
     private IEnumerable<string> Hosts =>
         members.Find(self.Node)?.Addresses.Select(address => PeerDialer.Split(address).Host) ?? [];
 
-    /// <summary>Shows callers the own certificate again once the old authority is gone.</summary>
-    public void EndServingOld()
+    /// <summary>
+    /// Shows callers the own certificate again once the old authority is gone. A node without a quorum would not learn
+    /// of that, and its peers would refuse it for good.
+    /// </summary>
+    public void EndServingOld(bool hasQuorum)
     {
-        if (_served is null || tracker.Current.Authority is { Authorities.Count: > 1 })
+        if (_served is null || (hasQuorum && tracker.Current.Authority is { Authorities.Count: > 1 }))
         {
             return;
         }

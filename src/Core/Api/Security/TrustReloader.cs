@@ -51,7 +51,7 @@ internal sealed partial class TrustReloader(
     {
         ReloadChangedFiles();
         FollowRevocations();
-        renewer.EndServingOld();
+        renewer.EndServingOld(quorum.HasQuorum);
         FollowAuthorities();
         if (quorum.HasQuorum && tracker.Current.Revision > 0)
         {

@@ -1,3 +1,6 @@
+using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
+using Microkernel.Security.Identities;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Hosts;
 using static Simulation.Cluster.Scenarios.Script;
@@ -44,6 +47,30 @@ internal static class Certificates
         }
 
         Expect(!script.World.Hosts.Any(host => IsTrusted(host, old) || Reports(host, Outdated)));
+    }
+
+    [Scenario(2, Hazards.Certificates)]
+    public static void Host_AbsentWhenAChangeOfTheAuthorityEnds_JoinsAgain(Script script)
+    {
+        script.Settle();
+        var old = script.Leader.Core!.Tls!.Authorities.Single().Subject;
+        script.World.Operator.RotateAuthority();
+        script.Wait(15);
+        var absent = script.World.Hosts.First(host => host != script.Leader);
+        script.SetLeave(absent, leave: true);
+        script.Wait(60);
+        script.Isolate(absent);
+
+        script.Ask(script.Leader, core => core.Create<CertificateIssuer>().RotateAsync(
+            finish: true, new Caller(Role.Admin, "root", "", ""), core.Process.Ended));
+        script.Within(15, () => !IsTrusted(script.Leader, old));
+        // A connection that stands is not judged again.
+        script.Leader.KillCore();
+        script.Wait(30);
+        script.Heal();
+        script.SetLeave(absent, leave: false);
+
+        script.Settle();
     }
 
     private static bool IsTrusted(SimulatedHost host, string authority) =>
