@@ -48,6 +48,25 @@ public sealed class AttributeWriterTests
     }
 
     [Fact]
+    public async Task StreamedAttribute_DroppedWhileItsNodeHadLeft_IsWrittenAgainOnItsReturn()
+    {
+        await using var state = await TestState.StartAsync();
+        var attributes = new AttributeWriter(
+            state.DriversIn(new DriverDirectory("/nowhere", TimeProvider.System)), state.Tracker, state.Writer,
+            state.Self, state.Events, NullLogger<AttributeWriter>.Instance);
+        attributes.TakeStreamed("xen", [new() { Name = "memory", Value = "8" }, new() { Name = "ended", Value = "1" }]);
+        attributes.Take("xen", [new() { Name = "ended" }, new() { Name = "result", Value = "1" }]);
+        await state.SetMemberAsync(Node.V1.MemberState.Offline);
+        await attributes.FlushAsync(Cancellation);
+        await state.WriteAsync(Tables.Attributes.DeleteAllOf("a"));
+
+        await state.SetMemberAsync(Node.V1.MemberState.Online);
+        await attributes.FlushAsync(Cancellation);
+
+        Assert.Equal(["memory"], state.Tracker.Current.Attributes.Keys.Select(at => at.Name));
+    }
+
+    [Fact]
     public async Task Problem_OfAResource_IsAnEventWhenItBeginsChangesItsCodeAndEnds()
     {
         await using var state = await TestState.StartAsync();

@@ -19,35 +19,23 @@ internal sealed partial class AttributeWriter(
     ILogger<AttributeWriter> logger) : Controller
 {
     private readonly Dictionary<AttributeOfNode, AttributeUpdate> _unwritten = [];
+    private readonly Dictionary<AttributeOfNode, AttributeUpdate> _standing = [];
     private readonly LateWrites _late = new();
     private readonly AttributeUpdateDeduplicator _changes = new();
     private readonly FifoLock _writing = new();
+    private bool _wasOffline;
 
     /// <summary>The number of a driver's last change that the store has with all before it; 0 if unknown.</summary>
     public ulong StoredOf(string driver) => _changes.StoredOf(driver);
 
     /// <summary>Takes a driver's changes of the attributes that it may set.</summary>
-    public void Take(string driver, IEnumerable<AttributeChange> changes)
-    {
-        var snapshot = tracker.Current;
-        foreach (var change in changes)
-        {
-            foreach (var at in NodeAttributes.SetBy(snapshot, change, self.Node)
-                .Where(at => _changes.IsNew(driver, at, change.Number)))
-            {
-                var owner = AttributeOwner.Of(snapshot, at, _unwritten.GetValueOrDefault(at)?.Driver, drivers);
-                if (owner is null || owner == driver)
-                {
-                    _unwritten[at] = new AttributeUpdate(driver, change);
-                }
-                else
-                {
-                    LogNotItsOwn(logger, driver, at.Name, at.Node, owner);
-                }
-            }
+    public void Take(string driver, IEnumerable<AttributeChange> changes) => Take(driver, changes, isStreamed: false);
 
-            Wake();
-        }
+    /// <summary>The same for changes from a driver's stream, which does not repeat a value that still holds.</summary>
+    public void TakeStreamed(string driver, IList<AttributeChange> changes)
+    {
+        Take(driver, changes, isStreamed: true);
+        _changes.StreamedTo(driver, changes.Max(change => change.Number));
     }
 
     /// <summary>Writes what was reported and is not in the store.</summary>
@@ -56,6 +44,7 @@ internal sealed partial class AttributeWriter(
     {
         using var turn = await _writing.EnterAsync(ct);
         _late.TakeReplaced(tracker.Current).ForEach(replaced => _unwritten.TryAdd(replaced.At, replaced.Update));
+        RepeatOnReturn();
         DropWhatHasNoRoom();
         var updates = _unwritten.ToList();
         var streamed = _changes.Streamed;
@@ -89,7 +78,7 @@ internal sealed partial class AttributeWriter(
 
     public override void Watch(Triggers on)
     {
-        on.While(_late.HaveArrived);
+        on.While(_late.HaveArrived).Change(IsOffline);
         drivers.StateReceived += OnStateReceived;
     }
 
@@ -98,6 +87,48 @@ internal sealed partial class AttributeWriter(
         await FlushAsync(ct);
         // One may have arrived while the flush waited.
         return _late.HaveArrived(tracker.Current) ? TimeSpan.Zero : null;
+    }
+
+    private void Take(string driver, IEnumerable<AttributeChange> changes, bool isStreamed)
+    {
+        var snapshot = tracker.Current;
+        foreach (var change in changes)
+        {
+            foreach (var at in NodeAttributes.SetBy(snapshot, change, self.Node)
+                .Where(at => _changes.IsNew(driver, at, change.Number)))
+            {
+                var owner = AttributeOwner.Of(snapshot, at, _unwritten.GetValueOrDefault(at)?.Driver, drivers);
+                if (owner is not null && owner != driver)
+                {
+                    LogNotItsOwn(logger, driver, at.Name, at.Node, owner);
+                    continue;
+                }
+
+                _unwritten[at] = new AttributeUpdate(driver, change);
+                _standing.Remove(at);
+                if (isStreamed && at.Node == self.Node && change is { Number: 0, Lasting: false, Value.Length: > 0 })
+                {
+                    _standing[at] = _unwritten[at];
+                }
+            }
+
+            Wake();
+        }
+    }
+
+    private bool IsOffline(ClusterSnapshot snapshot) =>
+        snapshot.Members.GetValueOrDefault(self.Node)?.State == MemberState.Offline;
+
+    /// <summary>The leader deletes the attributes of a node that is offline, even if its drivers run on.</summary>
+    private void RepeatOnReturn()
+    {
+        var isOffline = IsOffline(tracker.Current);
+        if (_wasOffline && !isOffline)
+        {
+            _standing.ToList().ForEach(standing => _unwritten.TryAdd(standing.Key, standing.Value));
+        }
+
+        _wasOffline = isOffline;
     }
 
     /// <summary>The results of all operations wait for a flush, so it must not fail for one agent's sake.</summary>
@@ -121,8 +152,7 @@ internal sealed partial class AttributeWriter(
         var changes = message.Attribute is { } one ? [one] : message.Snapshot?.Attributes;
         if (changes is { Count: > 0 })
         {
-            Take(driver.Name, changes);
-            _changes.StreamedTo(driver.Name, changes.Max(change => change.Number));
+            TakeStreamed(driver.Name, changes);
         }
     }
 

@@ -65,8 +65,6 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
             case ResourceAction.Stop:
                 started.Remove();
                 pool.Publish(null);
-                // A host that leaves loses its attributes, and an unchanged value would not be sent again.
-                setup.State.Publish(new AttributeChange { Name = PeerCopy.Erases(name).Name });
                 return new(Outcome.Ok, ResourceState.Stopped)
                 {
                     Attributes = [ResourceProblem.Attribute(name, null), PeerCopy.Lost(name, null)],
