@@ -73,7 +73,7 @@ internal sealed class AgentCommandRunner(
         };
     }
 
-    /// <summary>What this node gives up for such a node, neither would have in the end.</summary>
+    /// <summary>If this node outdated its copy for such a node, no usable copy might be left.</summary>
     private bool MayLosePower(string node) =>
         fencing.MayLosePower(node) || tracker.Current.Members.GetValueOrDefault(node)?.State == MemberState.Offline;
 

@@ -9,11 +9,12 @@ internal static class AdminCommands
     /// <summary>A node passes on only what it has authorized itself.</summary>
     public static bool IsAdmin(Role caller) => (caller & (Role.Admin | Role.Node)) != 0;
 
-    public static void Authorize(string command, Role caller)
+    public static void Authorize(V1.InstructResourceRequest request, Role caller)
     {
-        if (command.StartsWith("admin-", StringComparison.Ordinal) && !IsAdmin(caller))
+        var speaksForADriver = request.AskingNode.Length > 0;
+        if ((request.Command.StartsWith("admin-", StringComparison.Ordinal) || speaksForADriver) && !IsAdmin(caller))
         {
-            throw CallErrors.Denied($"the command {command} needs the role admin");
+            throw CallErrors.Denied($"the command {request.Command} needs the role admin");
         }
     }
 }

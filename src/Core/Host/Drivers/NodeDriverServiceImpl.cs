@@ -95,7 +95,7 @@ internal sealed class NodeDriverServiceImpl(
         InstructResourceRequest request, ServerCallContext context)
     {
         var role = Caller.Of(context).Role;
-        AdminCommands.Authorize(request.Command, role);
+        AdminCommands.Authorize(request, role);
         if (request.Command != ManualActionPolicy.Command || AdminCommands.IsAdmin(role))
         {
             return await InstructEachAsync(request, context.CancellationToken);
