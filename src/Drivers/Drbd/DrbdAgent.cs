@@ -89,7 +89,9 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
                 await local.DemoteAsync(cancellationToken);
                 break;
             case ResourceAction.Notify when Outdating.IsAskedBy(operation):
-                answer = await Outdating.RunAsync(resource, _parts.Module, cancellationToken);
+                await observer.UnobservedAsync(
+                    async () => answer = await Outdating.RunAsync(resource, _parts, cancellationToken),
+                    cancellationToken);
                 break;
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "repair":
                 await observer.RepairAsync(resource, operation.Meta.GetValueOrDefault("keep", ""), cancellationToken);

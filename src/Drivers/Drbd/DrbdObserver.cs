@@ -85,6 +85,7 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
         resource.WasUnfilled = resource.Volume?.Creation.IsPending == true;
         resource.WasAllocating = resource.Volume?.Allocation.IsPending == true;
         resource.Last = resource.WasAllocating ? null : await parts.Module.LookAsync(name, deadline, mayShare);
+        await FollowOutdatingAsync(resource, deadline);
         if (rights.IsActive && resource is { Volume: not null, Last: { } found })
         {
             await FollowCopiesAsync(resource, found, deadline);
@@ -112,6 +113,17 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
         resource.Finding = _verifier.Finding;
         resource.UnsafeSetting = UnsafeSettings.OfThisHost(resource);
         resource.SplitFrom = parts.Splits.Find(name, state);
+    }
+
+    private async Task FollowOutdatingAsync(DrbdResource resource, CancellationToken deadline)
+    {
+        var record = parts.OutdatedRecordOf(name);
+        if (rights.IsActive && resource.Last is { } state && LaggingPeer.IsSurelyCurrent(resource, state))
+        {
+            await record.RemoveAsync(deadline);
+        }
+
+        resource.WasOutdated = record.Exists;
     }
 
     /// <summary>Keeps what lets one disk of a pool do without the other, and does so once that is safe.</summary>

@@ -19,6 +19,8 @@ internal sealed record DrbdParts(string Client, string StateFolder, string DataF
 
     public static HostTool Modprobe { get; } = new("modprobe", "kmod", ToolTimeout);
 
+    public static HostTool Sync { get; } = new("sync", "coreutils", ToolTimeout);
+
     public DrbdModule Module { get; } = new(Modprobe, Drbdsetup);
 
     public SplitBrains Splits { get; } = new(StateFolder);
@@ -26,6 +28,8 @@ internal sealed record DrbdParts(string Client, string StateFolder, string DataF
     public FenceHandler Fencing { get; } = new(Client, StateFolder, DataFolder);
 
     public VerificationRecords Records { get; } = new(DataFolder);
+
+    public OutdatedRecord OutdatedRecordOf(string resource) => new(DataFolder, resource);
 
     public DrbdLocalNode LocalNodeOf(DrbdResource resource, params IEnumerable<string> secrets) =>
         new(resource, Module, Splits, Fencing, [.. secrets, .. SecretOf(resource)]);

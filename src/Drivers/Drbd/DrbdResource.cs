@@ -71,6 +71,9 @@ internal sealed class DrbdResource(string name, string node, DrbdSpec spec)
     /// <summary>Whether an administrator has just chosen this copy, whatever its peer had written.</summary>
     public bool IsKept { get; set; }
 
+    /// <summary>Whether its <see cref="OutdatedRecord"/> existed at the last look.</summary>
+    public bool WasOutdated { get; set; }
+
     /// <summary>A setting that puts the data at risk, as of the last look.</summary>
     public ResourceProblem? UnsafeSetting { get; set; }
 

@@ -32,10 +32,15 @@ internal static class LaggingPeer
 
     /// <summary>Whether this node cannot see the disk of a peer that had not yet seen it catch up.</summary>
     public static bool IsThisNode(DrbdResource resource, DrbdState state) =>
-        state is { IsPrimary: false, IsUpToDate: true } && IsPeerAhead(resource) && !resource.IsKept
-        && !state.Replications.Any(peer => peer.PeerDisk is "UpToDate" or "Inconsistent" or "Outdated");
+        state.IsUpToDate && IsPeerAhead(resource) && !IsSurelyCurrent(resource, state);
 
-    public static bool IsPeerAhead(DrbdResource resource) => PeersOf(resource).Any(peer => IsAhead(resource, peer));
+    /// <summary>Whether this copy counts, whatever was known of the peer's before.</summary>
+    public static bool IsSurelyCurrent(DrbdResource resource, DrbdState state) => state.IsUpToDate
+        && (state.IsPrimary || resource.IsKept
+            || state.Replications.Any(peer => peer.PeerDisk is "UpToDate" or "Inconsistent" or "Outdated"));
+
+    public static bool IsPeerAhead(DrbdResource resource) =>
+        resource.WasOutdated || PeersOf(resource).Any(peer => IsAhead(resource, peer));
 
     public static bool HasLostNewerDisk(DrbdResource resource, DrbdState state) =>
         HasLostDisk(state) && (IsPeerOutdated(state) || IsAhead(resource, resource.Node));

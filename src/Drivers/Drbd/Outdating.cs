@@ -32,13 +32,25 @@ internal static class Outdating
     public static bool IsDone(DrbdState state) =>
         state.Disks.All(disk => disk.IsLost || disk.State is "Outdated" or "Inconsistent");
 
+    /// <summary>Marks the copy, and returns the answer.</summary>
+    /// <exception cref="ResourceActionException">The copy must not be marked, or DRBD refuses.</exception>
+    public static async Task<string> RunAsync(DrbdResource resource, DrbdParts parts, CancellationToken deadline)
+    {
+        var answer = await MarkAsync(resource, parts.Module, deadline);
+        if (answer == Done)
+        {
+            await parts.OutdatedRecordOf(resource.Spec.Name).WriteAsync(deadline);
+        }
+
+        return answer;
+    }
+
     /// <summary>
     /// It does not wait for the connection to end. The asking host may have reconnected meanwhile, and if the next loss
     /// is its death, this copy is needed. One that is down needs no mark: it starts as Consistent, and is not promoted
     /// until it has met its peer.
     /// </summary>
-    /// <exception cref="ResourceActionException">The copy must not be marked, or DRBD refuses.</exception>
-    public static async Task<string> RunAsync(DrbdResource resource, DrbdModule module, CancellationToken deadline)
+    private static async Task<string> MarkAsync(DrbdResource resource, DrbdModule module, CancellationToken deadline)
     {
         if (await module.LookAsync(resource.Spec.Name, deadline) is not { } state)
         {

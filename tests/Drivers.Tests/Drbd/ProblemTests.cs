@@ -203,6 +203,19 @@ public sealed class ProblemTests : IDisposable
         Assert.DoesNotContain(LaggingPeer.Attributes(resource), change => change.Value == "true");
     }
 
+    [Theory]
+    [InlineData("Diskless", false)]
+    [InlineData("UpToDate", true)]
+    public void Copy_ThatWasOutdated_NeedsNoWordFromTheClusterToWaitForTheOtherDisk(string peerDisk, bool isCurrent)
+    {
+        var resource = Secondary("Connected", peerDisk, new() { Name = "n2" });
+
+        resource.WasOutdated = true;
+
+        Assert.Equal(isCurrent, resource.PromotionScore is not null);
+        Assert.Equal(isCurrent, LaggingPeer.IsSurelyCurrent(resource, resource.Last!));
+    }
+
     [Fact]
     public void Copy_ThatAnAdministratorKeeps_EndsItsPeersClaim()
     {

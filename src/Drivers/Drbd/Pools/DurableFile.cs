@@ -9,6 +9,8 @@ internal static class DurableFile
         var create = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write, UnixCreateMode = mode };
         using (var stream = new FileStream(draft, create))
         {
+            // The umask has narrowed it.
+            File.SetUnixFileMode(stream.SafeFileHandle, mode);
             stream.Write(contents);
             stream.Flush(flushToDisk: true);
         }

@@ -184,6 +184,7 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
 
         resource.Last = await parts.Module.LookAsync(resource.Name, deadline);
         resource.Finding = parts.Records.FindingOf(resource.Name);
+        resource.WasOutdated = parts.OutdatedRecordOf(resource.Name).Exists;
         await File.WriteAllTextAsync(PathOf("open"), "", deadline);
         if (resource.Last is not { IsPrimary: true })
         {

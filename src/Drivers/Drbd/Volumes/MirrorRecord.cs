@@ -11,8 +11,6 @@ internal sealed class MirrorRecord(string folder, string volume)
 {
     private const string Suffix = ".mirrored";
 
-    private static readonly HostTool Sync = new("sync", "coreutils", DrbdParts.ToolTimeout);
-
     /// <summary>DRBD's handler removes it too, before it lets this host write alone.</summary>
     public string Path => System.IO.Path.Combine(folder, volume + Suffix);
 
@@ -54,7 +52,7 @@ internal sealed class MirrorRecord(string folder, string volume)
         if (File.Exists(Path))
         {
             File.Delete(Path);
-            await Sync.RunAsync(deadline, folder);
+            await DrbdParts.Sync.RunAsync(deadline, folder);
         }
     }
 }

@@ -147,6 +147,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         await _numbers.ReleaseAsync(name, deadline);
         await new VolumeCreation(name, parts, setup.Session).ForgetAsync(deadline);
         await new MirrorRecord(parts.DataFolder, name).RemoveAsync(deadline);
+        await parts.OutdatedRecordOf(name).RemoveAsync(deadline);
         await new LocalPool(pool, setup.State).DestroyAsync(name, deadline);
         parts.Records.Record(name, Finding.None);
     }
