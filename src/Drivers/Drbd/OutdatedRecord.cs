@@ -3,8 +3,8 @@ using Microkernel.Driver;
 namespace Microkernel.Drivers.Drbd;
 
 /// <summary>
-/// A file that exists from the moment that the peer may write alone until the two disks have met again. DRBD 8.4 forgets
-/// its own mark when it meets a peer without a disk (ADR 0056).
+/// A file that exists from the moment that the peer may write alone until the two disks have met again. DRBD 8.4
+/// forgets its own mark when it meets a peer without a disk (ADR 0056).
 /// </summary>
 internal sealed class OutdatedRecord(string folder, string resource)
 {
