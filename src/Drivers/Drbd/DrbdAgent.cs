@@ -54,7 +54,6 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
     {
         var local = _parts.LocalNodeOf(resource, operation.Parameters.SecretValues);
         var observer = ObserverOf(resource);
-        string? answer = null;
         switch (operation.Action)
         {
             case ResourceAction.Start or ResourceAction.Monitor when resource.Volume?.Allocation.IsPending == true:
@@ -88,11 +87,11 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
             case ResourceAction.Demote:
                 await local.DemoteAsync(cancellationToken);
                 break;
+            // The peer's writes wait for the answer, so the watch reports the new state.
             case ResourceAction.Notify when Outdating.IsAskedBy(operation):
-                await observer.UnobservedAsync(
-                    async () => answer = await Outdating.RunAsync(resource, _parts, cancellationToken),
-                    cancellationToken);
-                break;
+                return new ResourceResult(
+                    Outcome.Ok, ResourceState.Unspecified,
+                    await Outdating.RunAsync(resource, _parts, cancellationToken));
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "repair":
                 await observer.RepairAsync(resource, operation.Meta.GetValueOrDefault("keep", ""), cancellationToken);
                 break;
@@ -112,7 +111,7 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
             _watch.Set(operation.Resource, resource);
         }
 
-        return answer is null ? seen : seen with { Outcome = Outcome.Ok, Reason = answer };
+        return seen;
     }
 
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(

@@ -84,8 +84,10 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
         var local = parts.LocalNodeOf(resource);
         resource.WasUnfilled = resource.Volume?.Creation.IsPending == true;
         resource.WasAllocating = resource.Volume?.Allocation.IsPending == true;
+        // A record that is written during the look is newer than what that shows.
+        var wasOutdated = parts.OutdatedRecordOf(name).Exists;
         resource.Last = resource.WasAllocating ? null : await parts.Module.LookAsync(name, deadline, mayShare);
-        await FollowOutdatingAsync(resource, deadline);
+        await FollowOutdatingAsync(resource, wasOutdated, deadline);
         if (rights.IsActive && resource is { Volume: not null, Last: { } found })
         {
             await FollowCopiesAsync(resource, found, deadline);
@@ -115,10 +117,11 @@ internal sealed class DrbdObserver(string name, DrbdParts parts, IDriverSession 
         resource.SplitFrom = parts.Splits.Find(name, state);
     }
 
-    private async Task FollowOutdatingAsync(DrbdResource resource, CancellationToken deadline)
+    private async Task FollowOutdatingAsync(DrbdResource resource, bool wasOutdated, CancellationToken deadline)
     {
         var record = parts.OutdatedRecordOf(name);
-        if (rights.IsActive && resource.Last is { } state && LaggingPeer.IsSurelyCurrent(resource, state))
+        var hasCaughtUp = resource.Last is { } state && LaggingPeer.IsSurelyCurrent(resource, state);
+        if (rights.IsActive && wasOutdated && hasCaughtUp)
         {
             await record.RemoveAsync(deadline);
         }

@@ -12,27 +12,34 @@ internal sealed class OutdatedRecord(string folder, string resource)
 
     private string Path => System.IO.Path.Combine(folder, $"{resource}.outdated");
 
-    public Task WriteAsync(CancellationToken deadline) => ChangeAsync(
-        () =>
-        {
-            Directory.CreateDirectory(folder);
-            File.WriteAllText(Path, "");
-        },
-        deadline);
-
-    public Task RemoveAsync(CancellationToken deadline) =>
-        Exists ? ChangeAsync(() => File.Delete(Path), deadline) : Task.CompletedTask;
-
-    private async Task ChangeAsync(Action change, CancellationToken deadline)
+    /// <summary>The peer's writes wait for this, so it starts no program.</summary>
+    public void Write()
     {
         try
         {
-            change();
-            await DrbdParts.Sync.RunAsync(deadline, folder);
+            Directory.CreateDirectory(folder);
+            using var file = File.Create(Path);
+            file.Flush(flushToDisk: true);
+        }
+        catch (IOException)
+        {
+            // A full system disk must not get this host fenced, and the peer's attribute holds the copy back too.
+        }
+    }
+
+    public async Task RemoveAsync(CancellationToken deadline)
+    {
+        try
+        {
+            if (Exists)
+            {
+                File.Delete(Path);
+                await DrbdParts.Sync.RunAsync(deadline, folder);
+            }
         }
         catch (Exception e) when (e is IOException or ResourceActionException)
         {
-            // A full system disk must not get this host fenced, and the peer's attribute holds the copy back too.
+            // A failing system disk must not fail a monitor.
         }
     }
 }

@@ -39,7 +39,7 @@ internal static class Outdating
         var answer = await MarkAsync(resource, parts.Module, deadline);
         if (answer == Done)
         {
-            await parts.OutdatedRecordOf(resource.Spec.Name).WriteAsync(deadline);
+            parts.OutdatedRecordOf(resource.Spec.Name).Write();
         }
 
         return answer;
