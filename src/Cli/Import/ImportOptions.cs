@@ -12,9 +12,6 @@ public sealed record ImportOptions
     /// <summary>Gets whether the state in a CIB is read too; default false.</summary>
     public bool WithStatus { get; init; }
 
-    /// <summary>Gets the names of the users of the old hosts, as far as they are known; default none.</summary>
-    public IReadOnlyList<string> Users { get; init; } = [];
-
     /// <summary>Gets resource agents to put in place of others, by the full old name; default none.</summary>
     public IReadOnlyDictionary<string, string> ResourceAgents { get; init; } = new Dictionary<string, string>();
 

@@ -83,6 +83,7 @@ public class AlertImportTests
                 Parameters = { ["debug_exec_order"] = "true" },
                 Timeout = new() { Seconds = 15 },
                 TimestampFormat = "%H:%M",
+                User = "hacluster",
             },
             Assert.Single(result.Objects, o => o.Alert is not null).Alert.Script);
     }

@@ -22,14 +22,13 @@ public class KeepalivedTests
     }
 
     [Theory]
-    [InlineData("keepalived_script", "", "keepalived_script")]
-    [InlineData("keepalived_script", "user root", null)]
-    [InlineData("daemon", "", null)]
-    public void Script_WithoutAUser_RunsAsKeepalivedScriptIfThatExists(string existing, string setting, string? user)
+    [InlineData("", "keepalived_script,root")]
+    [InlineData("user root", null)]
+    public void Script_WithoutAUser_RunsAsKeepalivedScriptIfThatExists(string setting, string? user)
     {
         var text = $"vrrp_script alive {{\nscript /bin/true\n{setting}\n}}\n" + Conf("track_script {\nalive\n}");
 
-        var result = Importer.Import(text, "keepalived.conf", new ImportOptions { Users = [existing] });
+        var result = Importer.Import(text, "keepalived.conf", new ImportOptions());
 
         Assert.Equal(user, result.Get("track-alive").Resource.Parameters.GetValueOrDefault("user"));
     }

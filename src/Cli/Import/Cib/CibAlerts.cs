@@ -8,6 +8,8 @@ namespace Microkernel.Import.Cib;
 /// <summary>alert: a program that is run for events. Each of its recipients becomes an Alert.</summary>
 internal static class CibAlerts
 {
+    private const string PacemakersUser = "hacluster";
+
     public static void Import(CibScope cib)
     {
         if (cib.IsReplayed)
@@ -42,7 +44,7 @@ internal static class CibAlerts
         var titles = new List<string>();
         foreach (var source in recipients.DefaultIfEmpty(alert))
         {
-            var script = new ScriptAlert { Path = path, Kinds = { kinds ?? [] } };
+            var script = new ScriptAlert { Path = path, User = PacemakersUser, Kinds = { kinds ?? [] } };
             var name = recipients.Count > 1 ? source.Find("id")?.Value ?? id : id;
             var draft = context.Add(
                 new V1.Object { Alert = new AlertSpec { Script = script } }, cib.Claim("Alert", name), source);
@@ -63,7 +65,7 @@ internal static class CibAlerts
 
         context.Say(
             ChangedMeaning, alert,
-            $"{string.Join(", ", titles)}: the script runs as root unless script.user is set; "
+            $"{string.Join(", ", titles)}: the script runs as {PacemakersUser}, which each host needs; "
                 + "for a node or a fencing it runs on the leader, not on every node");
     }
 

@@ -27,7 +27,7 @@ internal static partial class TextEncoding
 
         if (System.Text.Unicode.Utf8.IsValid(content.Span))
         {
-            return (Plain(content), null);
+            return (Plain(content), NoteOnQuotes(content));
         }
 
         if (Declaration().IsMatch(Encoding.Latin1.GetString(content.Span[..Math.Min(content.Length, 200)])))
@@ -54,8 +54,20 @@ internal static partial class TextEncoding
             return content;
         }
 
-        var text = Colours().Replace(Encoding.UTF8.GetString(content.Span), string.Empty).Replace('\u00A0', ' ');
+        var text = Colours().Replace(Encoding.UTF8.GetString(content.Span), string.Empty);
+        text = XmlRoot().IsMatch(text)
+            ? XmlValueOrNoBreakSpace().Replace(text, found => found.Value == "\u00A0" ? " " : found.Value)
+            : text.Replace('\u00A0', ' ');
         return Encoding.UTF8.GetBytes(isOfCarriageReturns ? text.Replace('\r', '\n') : text);
+    }
+
+    private static string? NoteOnQuotes(ReadOnlyMemory<byte> content)
+    {
+        var text = System.Text.Ascii.IsValid(content.Span) ? "" : Encoding.UTF8.GetString(content.Span);
+        return TypographicQuote().Match(text) is { Success: true } found
+            ? $"line {text.AsSpan(0, found.Index).Count('\n') + 1} has a typographic quote, which becomes a part of "
+                + "the value: if it was copied from a page, replace those with straight quotes"
+            : null;
     }
 
     // By the mark at its beginning, else by the zeros that each letter of ASCII has beside it.
@@ -80,6 +92,16 @@ internal static partial class TextEncoding
         return length < 4 || even + odd < length * 3 / 8 ? null
             : odd > 8 * even ? Encoding.Unicode : even > 8 * odd ? Encoding.BigEndianUnicode : null;
     }
+
+    [GeneratedRegex(@"^[^\S\n]*<(\?xml|cib|cluster|configuration|domain|resources)\b", RegexOptions.Multiline)]
+    private static partial Regex XmlRoot();
+
+    [GeneratedRegex("""=("[^"<]*"|'[^'<]*')|>\s*[^\s<][^<]*|\u00A0""")]
+    private static partial Regex XmlValueOrNoBreakSpace();
+
+    /// <summary>One that opens a word, outside a comment.</summary>
+    [GeneratedRegex(@"^[^#\n]*?[= \t][\u201C-\u201E\u2018\u2019]", RegexOptions.Multiline)]
+    private static partial Regex TypographicQuote();
 
     [GeneratedRegex(@"\x1B\[[0-9;]*[A-Za-z]")]
     private static partial Regex Colours();

@@ -74,7 +74,11 @@ internal static class HaresourcesImporter
             foreach (var more in address.Skip(2).Where(part => part.Length > 0))
             {
                 Pair(char.IsAsciiDigit(more[0]) ? "broadcast" : "nic", more.Split(':')[0]);
+                Pair("iflabel", more.Split(':').ElementAtOrDefault(1));
             }
+
+            // Heartbeat's script always took the address off the loopback, as a director that also serves needs.
+            Pair("lvs_support", agent.EndsWith('2') && !address[0].Contains(':') ? "true" : null);
         }
         else
         {

@@ -20,8 +20,12 @@ internal sealed class TargetSettings(SourceElement target, NativeResource resour
 
     private readonly List<string> _initiators = [];
     private readonly List<int> _luns = [];
+    private readonly HashSet<int> _identified = [];
     private int _next = 1;
     private int _users;
+
+    private bool HasOneDisk => target.Attributes.Select(one => one.Name).Concat(target.Children.Select(one => one.Name))
+        .Count(name => name is "backing-store" or "direct-store") == 1;
 
     public void Import()
     {
@@ -51,11 +55,22 @@ internal sealed class TargetSettings(SourceElement target, NativeResource resour
         {
             context.Say(NoCounterpart, target, target.Title, "there is no disk behind it");
         }
+
+        // tgt made it from the target's number, which depended on the order in which targets were added.
+        if (_luns.Except(_identified).ToList() is [_, ..] renamed)
+        {
+            context.Say(
+                ChangedMeaning, target, target.Title,
+                $"initiators will see a new WWID for LUN {string.Join(", ", renamed)}. To keep the old one, set "
+                    + "lun.N.scsi-id and lun.N.serial to what 'tgtadm --mode target --op show' prints on the old host",
+                resource.Draft);
+        }
     }
 
     private void AddLun(SourceAttribute? attribute, string device, string kind, SourceElement? section)
     {
-        var said = section?.Find("lun") is { } given ? context.Number(given, 1, 255) : null;
+        var given = section?.Find("lun") ?? (HasOneDisk ? target.Find("lun") : null);
+        var said = given is null ? null : context.Number(given, 1, 255);
         while (_luns.Contains(_next))
         {
             _next++;
@@ -64,21 +79,19 @@ internal sealed class TargetSettings(SourceElement target, NativeResource resour
         var lun = said ?? _next;
         _luns.Add(lun);
         resource.Set($"lun.{lun}.device", device);
-        if (kind == "direct-store")
-        {
-            resource.Set($"lun.{lun}.kind", "passthrough");
-        }
-
-        var outcome = $"{resource.Title} parameter lun.{lun}.device";
+        given?.Owner.Take("lun");
+        var severity = kind == "direct-store" ? ChangedMeaning : Mapped;
+        var outcome = $"{resource.Title} parameter lun.{lun}.device" + (severity == Mapped
+            ? ""
+            : $"; it no longer shows the vendor, product and serial number of {device}, unless you set them");
         if (attribute is not null)
         {
-            context.Say(Mapped, attribute, outcome);
+            context.Say(severity, attribute, outcome);
             return;
         }
 
-        context.Say(Mapped, section!, outcome);
-        section!.Take("lun");
-        foreach (var inner in section.Attributes.Where(a => !a.IsHandled))
+        context.Say(severity, section!, outcome);
+        foreach (var inner in section!.Attributes.Where(a => !a.IsHandled))
         {
             MapLun(inner, [lun]);
         }
@@ -105,10 +118,10 @@ internal sealed class TargetSettings(SourceElement target, NativeResource resour
                     attribute,
                     attribute.Value == "iscsi" ? "the agent exports by iSCSI" : "the agent exports by iSCSI alone");
                 break;
-            case "allow-in-use" or "bs-type" or "controller_tid" or "mode_page" or "device-type" or "removable"
-                or "sense_format" or "params" or "ignore-errors":
-            case var name when !OfLun.ContainsKey(name) && name.Contains('-', StringComparison.Ordinal):
-                context.Say(NoCounterpart, attribute, "a setting of tgt that the agent has no parameter for");
+            // The keys of the iSCSI protocol, such as MaxBurstLength, begin with a capital (RFC 7143).
+            case [>= 'A' and <= 'Z', ..]:
+                resource.Set($"option.{attribute.Name}", attribute.Value);
+                context.Say(Mapped, attribute, $"{resource.Title} parameter option.{attribute.Name}");
                 break;
             default:
                 MapLun(attribute, _luns);
@@ -120,10 +133,11 @@ internal sealed class TargetSettings(SourceElement target, NativeResource resour
     {
         if (!OfLun.TryGetValue(attribute.Name, out var parameter))
         {
-            resource.Set($"option.{attribute.Name}", attribute.Value);
-            context.Say(Mapped, attribute, $"{resource.Title} parameter option.{attribute.Name}");
+            context.Say(NoCounterpart, attribute, "a setting of tgt that the agent has no parameter for");
             return;
         }
+
+        _identified.UnionWith(parameter == "scsi-id" ? luns : []);
 
         var isOn = attribute.Value is "on" or "1" or "yes";
         if (parameter == "write-cache" && isOn)

@@ -10,8 +10,8 @@ internal static partial class KeepalivedCommands
     public const string EndsDaemon =
         "stopping keepalived no longer moves an address; a check must exit with 1 instead, and have no weight";
 
-    /// <summary>keepalived runs scripts as this user if it exists (keepalived.conf(5), script_user).</summary>
-    private const string DefaultUser = "keepalived_script";
+    /// <summary>keepalived runs scripts as the first that a host has (keepalived.conf(5), script_user).</summary>
+    private const string DefaultUsers = "keepalived_script,root";
 
     /// <summary>Removes one level of quotes and escapes from a word.</summary>
     public static string Unquoted(string word) => QuoteOrEscape().Replace(
@@ -40,17 +40,17 @@ internal static partial class KeepalivedCommands
     }
 
     /// <summary>Returns who runs a script, as USER or USER:GROUP; null for root.</summary>
-    public static string? UserOf(string[]? own, List<SourceElement> files, ImportContext context)
+    public static string? UserOf(string[]? own, List<SourceElement> files)
     {
         var global = files.SelectMany(file => file.TakeChildren("global_defs"))
             .Select(block => block.Setting("script_user")).FirstOrDefault();
         var user = own is [_, ..] ? own : global;
-        if (user is null or [] && context.Options.Users.Contains(DefaultUser))
+        return user switch
         {
-            return DefaultUser;
-        }
-
-        return user is null or [] or ["root"] or ["root", "root"] ? null : string.Join(':', user.Take(2));
+            null or [] => DefaultUsers,
+            ["root"] or ["root", "root"] => null,
+            _ => string.Join(':', user.Take(2)),
+        };
     }
 
     public static bool StopsKeepalived(string line) =>

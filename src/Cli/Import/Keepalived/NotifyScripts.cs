@@ -27,7 +27,7 @@ internal sealed record NotifyScripts(SourceElement Source, string Address, Dicti
             }
 
             parameters[script] = KeepalivedCommands.ForShell(command, block, context);
-            if (KeepalivedCommands.UserOf(own, files, context) is { } user)
+            if (KeepalivedCommands.UserOf(own, files) is { } user)
             {
                 parameters[$"{script}-user"] = user;
             }

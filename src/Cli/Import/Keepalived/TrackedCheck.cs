@@ -35,7 +35,7 @@ internal sealed record TrackedCheck(string Name, ResourceSpec Spec, int Weight)
                     "its arguments are ignored, as keepalived does; put the whole command into one pair of quotes");
             }
 
-            var user = KeepalivedCommands.UserOf(script.Setting("user"), files, context);
+            var user = KeepalivedCommands.UserOf(script.Setting("user"), files);
             context.Say(
                 ImportSeverity.ChangedMeaning, script,
                 $"a clone runs it on each node, as {user ?? "root"}. Only its exit code counts: a script that stops"

@@ -171,11 +171,9 @@ internal sealed class ImportCommand : ClusterCommand
 
     private ImportResult Import(CommandSession session)
     {
-        const string Accounts = "/etc/passwd";
         var options = new ImportOptions
         {
             WithStatus = session.Value(_withStatus),
-            Users = File.Exists(Accounts) ? [.. File.ReadLines(Accounts).Select(line => line.Split(':')[0])] : [],
             ResourceAgents = (session.Value(_resourceAgents) ?? []).ToDictionary(),
             FenceAgents = (session.Value(_fenceAgents) ?? []).ToDictionary(),
         };

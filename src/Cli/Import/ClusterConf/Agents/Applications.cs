@@ -44,6 +44,16 @@ internal static class Applications
         resource.Agent("ocf:heartbeat:mysql").Copy("config_file", "config")
             .Same("listen_address", "parameter additional_parameters")
             .Same("mysqld_options", "parameter additional_parameters");
+        // The agent passes its own data directory and socket, which override those of the file.
+        if (!resource.IsBesideMountOf("/var/lib/mysql"))
+        {
+            resource.Draft.Object.Resource.TargetRole = V1.TargetRole.Stopped;
+            resource.Note(
+                ImportSeverity.ChangedMeaning,
+                "it is disabled, because the agent would start it on each host's own /var/lib/mysql: set the "
+                    + "parameters datadir and socket as in its configuration file, and enable it");
+        }
+
         Waits(resource);
     }
 

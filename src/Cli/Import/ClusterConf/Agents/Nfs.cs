@@ -60,15 +60,25 @@ internal static class Nfs
         SetOptions(resource, element);
     }
 
-    public static void MapServer(ResourceBuilder resource) => resource
-        .Agent("ocf:heartbeat:nfsserver")
-        .Copy("path", "nfs_shared_infodir")
-        .Copy("nfspath", "nfs_shared_infodir")
-        .Timeouts(Timeout, Timeout)
-        .Without("nfslock", LockAdvice)
-        .Without("statdport", "the port of rpc.statd is set in nfs.conf(5)")
-        .Note(ChangedMeaning,
-        "nfs_shared_infodir holds the server's state: make sure that it is on the shared volume");
+    /// <summary>rgmanager kept the server's state in nfspath, below its path or the mount point around it.</summary>
+    public static void MapServer(ResourceBuilder resource)
+    {
+        resource.Agent("ocf:heartbeat:nfsserver").Timeouts(Timeout, Timeout)
+            .Same("path", "parameter nfs_shared_infodir").Same("nfspath", "parameter nfs_shared_infodir")
+            .Without("nfslock", LockAdvice)
+            .Without("statdport", "the port of rpc.statd is set in nfs.conf(5)");
+        var state = resource.Element.Take("nfspath") is { Length: > 0 } given ? given : ".clumanager/nfs";
+        if (resource.Element.Inherit("path", "mountpoint") is { } volume)
+        {
+            resource.Set("nfs_shared_infodir", $"{volume.TrimEnd('/')}/{state.TrimStart('/')}");
+        }
+        else
+        {
+            resource.Set("nfs_shared_infodir", $"/{state.TrimStart('/')}").Note(
+                ChangedMeaning,
+                "it has no path, here or around it: make sure that nfs_shared_infodir is on the shared volume");
+        }
+    }
 
     // rgmanager took an fsid among the options as well as by itself or from what is around it.
     private static void SetOptions(ResourceBuilder resource, ServiceElement element)

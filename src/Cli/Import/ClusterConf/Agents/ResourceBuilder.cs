@@ -83,6 +83,11 @@ internal sealed class ResourceBuilder
         return this;
     }
 
+    /// <summary>Returns whether a resource that was imported before mounts a directory.</summary>
+    public bool IsBesideMountOf(string directory) => _context.Drafts.Any(draft =>
+        draft.Object.Resource is { Agent: "ocf:heartbeat:Filesystem" } mount
+        && mount.Parameters.GetValueOrDefault("directory")?.TrimEnd('/') == directory);
+
     /// <summary>Sets timeouts of start and stop where rgmanager had none.</summary>
     public ResourceBuilder Timeouts(TimeSpan start, TimeSpan stop)
     {

@@ -172,3 +172,4 @@ metadata:
 spec:
   script:
     path: /usr/local/bin/mail
+    user: hacluster

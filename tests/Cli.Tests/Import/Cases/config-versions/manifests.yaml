@@ -172,6 +172,9 @@ spec:
   failureTimeout: 1m
 ---
 # From targets.conf:2: <target iqn.2019-06.org.example.tidegauge:ebb.spare>
+# targets.conf:2: <target iqn.2019-06.org.example.tidegauge:ebb.spare>: initiators will see a new WWID for LUN
+#   1. To keep the old one, set lun.N.scsi-id and lun.N.serial to what 'tgtadm --mode target --op show' prints
+#   on the old host
 # targets.conf:2: <target iqn.2019-06.org.example.tidegauge:ebb.spare>: its name contains ebb, so it is assigned
 #   to that node; no directory name says which host the file is from
 # targets.conf:1 says: No folder says which host exports this.

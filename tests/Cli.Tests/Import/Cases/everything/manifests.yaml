@@ -337,6 +337,8 @@ spec:
 ---
 # From cluster.conf:71: <mysql name="mysql" config_file="/etc/my.cnf" listen_address="10.0.0.10"
 #   mysqld_options="--skip-networking" startup_wait="90">
+# cluster.conf:71: <mysql>: it is disabled, because the agent would start it on each host's own /var/lib/mysql:
+#   set the parameters datadir and socket as in its configuration file, and enable it
 # cluster.conf:71: startup_wait="90": timeout of Start, at least 20s
 apiVersion: microkernel/v1
 kind: Resource
@@ -354,6 +356,7 @@ spec:
     timeout: 1m30s
   - operation: Stop
     timeout: 2m
+  targetRole: Stopped
   migrationThreshold: 3
   failureTimeout: 10m
 ---
@@ -662,8 +665,8 @@ spec:
     timeout: 2m
 ---
 # From cluster.conf:94: <nfsserver name="server" nfspath="/srv/nfs">
-# cluster.conf:94: <nfsserver>: nfs_shared_infodir holds the server's state: make sure that it is on the shared
-#   volume
+# cluster.conf:94: <nfsserver>: it has no path, here or around it: make sure that nfs_shared_infodir is on the
+#   shared volume
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

@@ -182,6 +182,9 @@ spec:
 # From n1/etc/targets.conf:1: <target iqn.2012-03.org.example:Export_1>
 # n1/etc/targets.conf:3: write-cache on: off: cached writes would be lost with the host while the initiators
 #   continue on another; for a target that never moves, set parameter lun.N.write-cache to true
+# n1/etc/targets.conf:1: <target iqn.2012-03.org.example:Export_1>: initiators will see a new WWID for LUN 1. To
+#   keep the old one, set lun.N.scsi-id and lun.N.serial to what 'tgtadm --mode target --op show' prints on the
+#   old host
 apiVersion: microkernel/v1
 kind: Resource
 metadata:

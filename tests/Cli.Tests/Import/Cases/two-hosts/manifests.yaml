@@ -248,6 +248,9 @@ spec:
   clone: {}
 ---
 # From alpha/etc/targets.conf:2: <target iqn.2012-03.org.example:export>
+# alpha/etc/targets.conf:2: <target iqn.2012-03.org.example:export>: initiators will see a new WWID for LUN 1,
+#   3. To keep the old one, set lun.N.scsi-id and lun.N.serial to what 'tgtadm --mode target --op show' prints
+#   on the old host
 apiVersion: microkernel/v1
 kind: Resource
 metadata:
@@ -261,7 +264,6 @@ spec:
     initiators: 192.168.9.0/24
     iqn: iqn.2012-03.org.example:export
     lun.1.device: /dev/sdz
-    lun.1.kind: passthrough
     lun.3.device: /dev/vg0/export
     lun.3.serial: export-1
     lun.3.write-cache: "false"
