@@ -51,6 +51,19 @@ internal sealed partial class AuthenticationGrpcService(
         };
     }
 
+    public override async Task<ReviewAccountResponse> ReviewAccount(
+        ReviewAccountRequest request, ServerCallContext context)
+    {
+        try
+        {
+            return new() { Role = passwords is null ? "" : await passwords.ReviewAsync(request.Name, request.Stamp) };
+        }
+        catch (RefusalException refusal)
+        {
+            throw new RpcException(new Status(refusal.Code, refusal.Reason));
+        }
+    }
+
     public override async Task<BeginOpenIdResponse> BeginOpenId(BeginOpenIdRequest request, ServerCallContext context)
     {
         if (!OpenIdProvider.IsSecure(request.RedirectUri))
@@ -106,6 +119,7 @@ internal sealed partial class AuthenticationGrpcService(
                 Name = person.Name,
                 Role = person.Role,
                 Subject = person.Subject,
+                Stamp = person.Stamp,
                 SessionLifetime = sessionLifetime.ToDuration(),
             };
         }

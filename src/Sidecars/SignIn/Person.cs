@@ -10,6 +10,9 @@ internal sealed record Person(string Name, string Role, string Subject = "")
 {
     private const int NameLengthMax = 128;
 
+    /// <summary>For an account of the host: their origin, and a digest that changes with the password.</summary>
+    public string Stamp { get; init; } = "";
+
     /// <summary>Returns whether a text can stand as a name in logs and tables.</summary>
     public static bool IsName(string? text) => text is { Length: > 0 and <= NameLengthMax } &&
         !text.Any(c => char.IsControl(c) || char.GetUnicodeCategory(c) == UnicodeCategory.Format);

@@ -22,7 +22,7 @@ internal static class HostAccounts
         (string Name, int Group, string Hash, string Changed, string Ends)[] accounts =
         [
             ("root", 0, hash, "", ""), ("anna", 100, hash, "", ""), ("otto", 502, hash, "", ""),
-            ("vera", 100, hash, "", ""),
+            ("vera", 100, hash, "", ""), ("lena", 502, hash, "", ""),
             ("outsider", 100, hash, "", ""), ("blank", 501, "", "", ""), ("locked", 501, "!" + hash, "", ""),
             ("ended", 501, hash, "", "1"), ("stale", 501, hash, "0", ""),
         ];

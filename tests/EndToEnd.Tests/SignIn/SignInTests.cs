@@ -62,6 +62,19 @@ public sealed class SignInTests(SignInCluster running) : IClassFixture<SignInClu
     }
 
     [Fact]
+    public async Task Session_OfAnAccountThatIsLocked_EndsAndOthersStay()
+    {
+        using var caller = Caller(0);
+        var (locked, other) = (await caller.SignInAsync("lena"), await caller.SignInAsync("otto"));
+        var shadow = Path.Combine(running.Cluster.Directory, "shadow");
+
+        File.WriteAllText(shadow, File.ReadAllText(shadow).Replace("lena:", "lena:!", StringComparison.Ordinal));
+
+        await Eventually.TrueAsync(async () => await caller.WhoAsync(locked) == Nobody, "the session ends", 120);
+        Assert.Equal("otto operator", await caller.WhoAsync(other));
+    }
+
+    [Fact]
     public async Task Password_RightButExpired_SaysSo()
     {
         using var caller = Caller(0);

@@ -70,6 +70,7 @@ internal sealed class SignInServiceImpl(
             NotAfter = (time.GetUtcNow() + lifetime).ToTimestamp(),
             CreatedBy = $"{method}@{self.Node}",
             IsSession = true,
+            AccountStamp = account.Stamp,
         };
         await sessions.OpenAsync(token.Id, session, context.CancellationToken);
         var record = trail.Begin(context, $"token/{token.Id}", $"{method} {account.Subject}".TrimEnd());

@@ -34,6 +34,7 @@ internal static class ApiServices
         services.AddController<LeaveRequests>();
         services.AddController<FenceCorrections>();
         services.AddController<Sessions>();
+        services.AddController<SessionReview>();
         services.AddController<DataKeyHolder>();
         services.AddController<StatusFeed>();
         services.AddController<ProblemLog>();

@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
 
 namespace Microkernel.SignIn.Passwords;
 
@@ -7,6 +9,9 @@ namespace Microkernel.SignIn.Passwords;
 /// <param name="Groups">Numbers of its groups.</param>
 internal sealed unsafe partial record HostAccount(string Name, IReadOnlyList<uint> Groups)
 {
+    /// <summary>The <see cref="PasswordDigest"/> of a directory's account.</summary>
+    public const string NoLocalPassword = "-";
+
     /// <summary>NGROUPS_MAX of Linux.</summary>
     private const int GroupsMax = 65_536;
 
@@ -24,6 +29,16 @@ internal sealed unsafe partial record HostAccount(string Name, IReadOnlyList<uin
         return new HostAccount(found, GetGroups(found, entry->GroupId, groups, ref count) < 0 ? [] : groups[..count]);
     }
 
+    /// <summary>Changes with the salted hash of a local password, and so when "passwd -l" locks it.</summary>
+    public string PasswordDigest()
+    {
+        var entry = GetShadow(Name);
+        // Some directories list their accounts with a placeholder.
+        return entry is not null && Marshal.PtrToStringUTF8(entry->Password) is { Length: > 2 } hash
+            ? Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(hash)))
+            : NoLocalPassword;
+    }
+
     public bool IsMember(string group)
     {
         var entry = GetGroup(group);
@@ -32,6 +47,9 @@ internal sealed unsafe partial record HostAccount(string Name, IReadOnlyList<uin
 
     [LibraryImport("libc", EntryPoint = "getpwnam", StringMarshalling = StringMarshalling.Utf8)]
     private static partial AccountEntry* GetAccount(string name);
+
+    [LibraryImport("libc", EntryPoint = "getspnam", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial ShadowEntry* GetShadow(string name);
 
     [LibraryImport("libc", EntryPoint = "getgrnam", StringMarshalling = StringMarshalling.Utf8)]
     private static partial GroupEntry* GetGroup(string name);
@@ -42,6 +60,10 @@ internal sealed unsafe partial record HostAccount(string Name, IReadOnlyList<uin
     /// <summary>The beginning of struct passwd.</summary>
     [StructLayout(LayoutKind.Sequential)]
     private readonly record struct AccountEntry(nint Name, nint Password, uint Id, uint GroupId);
+
+    /// <summary>The beginning of struct spwd.</summary>
+    [StructLayout(LayoutKind.Sequential)]
+    private readonly record struct ShadowEntry(nint Name, nint Password);
 
     /// <summary>The beginning of struct group.</summary>
     [StructLayout(LayoutKind.Sequential)]

@@ -16,10 +16,10 @@ internal static unsafe partial class Pam
     private const int PromptHidden = 1, PromptVisible = 2;
     private const int DisallowEmptyPassword = 1;
 
-    /// <summary>Returns why PAM refuses; null when it accepts.</summary>
-    public static Failure? Authenticate(string name, string password, string origin)
+    /// <summary>Returns why PAM refuses; null when it accepts. Without a password it checks only the account.</summary>
+    public static Failure? Authenticate(string name, string? password, string origin)
     {
-        var (secret, host) = (Marshal.StringToCoTaskMemUTF8(password), Marshal.StringToCoTaskMemUTF8(origin));
+        var (secret, host) = (Marshal.StringToCoTaskMemUTF8(password ?? ""), Marshal.StringToCoTaskMemUTF8(origin));
         var conversation = new Conversation(
             (nint)(delegate* unmanaged<int, Message**, Response**, nint, int>)&Answer, secret);
         var status = Start(Service, name, &conversation, out var handle);
@@ -36,7 +36,7 @@ internal static unsafe partial class Pam
                 status = SetItem(handle, ItemFailDelay, (nint)(delegate* unmanaged<int, uint, nint, void>)&SkipDelay);
             }
 
-            if (status == Success)
+            if (status == Success && password is not null)
             {
                 status = CheckPassword(handle, DisallowEmptyPassword);
             }

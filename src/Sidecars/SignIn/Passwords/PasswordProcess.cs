@@ -8,7 +8,8 @@ namespace Microkernel.SignIn.Passwords;
 
 /// <summary>
 /// Checks each password in a process of its own, which is this program again: modules of PAM and NSS may hang, crash,
-/// and are not made for threads. The process reads name, password, origin and the rules of groups, separated by NUL.
+/// and are not made for threads. The process reads what to check, name, password, origin and the rules of groups,
+/// separated by NUL.
 /// </summary>
 internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : IDisposable
 {
@@ -17,8 +18,10 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
     /// <summary>PAM_MAX_RESP_SIZE.</summary>
     private const int PasswordBytesMax = 512;
 
+    private const string WithPassword = "password", AccountOnly = "account";
+
     private const int AtOnceMax = 4;
-    private const int Accepted = 0, Refused = 10, Expired = 11, Unavailable = 12;
+    private const int Accepted = 0, Refused = 10, Expired = 11, Unavailable = 12, NotFound = 13;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
@@ -30,19 +33,19 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
     private readonly SemaphoreSlim _room = new(AtOnceMax);
 
     /// <summary>
-    /// In the checking process: writes name and role, or why not, as the last line, and returns the exit code.
+    /// In the checking process: writes role, digest and name, or why not, as the last line, and returns the exit code.
     /// </summary>
     public static int Serve()
     {
         ProcessHardening.Apply(alsoChildren: true);
         using var input = Console.OpenStandardInput();
         var request = InputText.Read(input, "stdin", Limits.InputCharacters);
-        if (request.Split('\0') is not [var name, var password, var origin, .. var rules])
+        if (request.Split('\0') is not [var check, var name, var password, var origin, .. var rules])
         {
             return 2;
         }
 
-        var (code, answer) = Check(name, password, origin, new RoleGroups(rules));
+        var (code, answer) = Check(name, check == AccountOnly ? null : password, origin, new RoleGroups(rules));
         using var output = Console.OpenStandardOutput();
         // Modules may have printed something.
         output.Write(Encoding.UTF8.GetBytes($"\n{answer}"));
@@ -57,10 +60,10 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
         var (code, answer) = password.Length == 0 || password.Contains('\0', StringComparison.Ordinal)
             || Encoding.UTF8.GetByteCount(password) > PasswordBytesMax
             ? (Refused, $"the password is empty, or has a NUL or more than {PasswordBytesMax} bytes")
-            : await RunAsync(string.Join('\0', [name, password, origin, .. groups.Rules]));
-        if (code == Accepted && answer.Split(' ', 2) is [var role, var account] && Person.IsName(account))
+            : await RunAsync(string.Join('\0', [WithPassword, name, password, origin, .. groups.Rules]));
+        if (code == Accepted && answer.Split(' ', 3) is [var role, var digest, var account] && Person.IsName(account))
         {
-            return new Person(account, role);
+            return new Person(account, role) { Stamp = $"{origin} {digest}" };
         }
 
         await delay;
@@ -77,14 +80,30 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
         };
     }
 
+    /// <summary>Returns the role that somebody who has signed in would get now; empty for none.</summary>
+    /// <exception cref="RefusalException">That cannot be checked.</exception>
+    public async Task<string> ReviewAsync(string name, string stamp)
+    {
+        var origin = stamp.Split(' ')[0];
+        var (code, answer) = await RunAsync(string.Join('\0', [AccountOnly, name, "", origin, .. groups.Rules]));
+        return code switch
+        {
+            Accepted when answer.Split(' ') is [var role, var digest, ..] && stamp == $"{origin} {digest}" => role,
+            Accepted or Refused or Expired => "",
+            // A directory that does not answer has no accounts either.
+            NotFound when !stamp.EndsWith(HostAccount.NoLocalPassword, StringComparison.Ordinal) => "",
+            _ => throw new RefusalException(StatusCode.Unavailable, "accounts cannot be checked now", answer),
+        };
+    }
+
     public void Dispose() => _room.Dispose();
 
-    private static (int Code, string Answer) Check(string name, string password, string origin, RoleGroups groups)
+    private static (int Code, string Answer) Check(string name, string? password, string origin, RoleGroups groups)
     {
         // PAM comes last: strangers shall neither guess the passwords of accounts without a role, nor have them locked.
         if (HostAccount.Find(name) is not { } account)
         {
-            return (Refused, "there is no such account");
+            return (password is null ? NotFound : Refused, "there is no such account");
         }
 
         if (groups.RoleOf(account.IsMember) is not { } role)
@@ -92,9 +111,11 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
             return (Refused, $"{account.Name} is in none of the groups {string.Join(", ", groups.Rules)}");
         }
 
-        return Pam.Authenticate(account.Name, password, origin) switch
+        // pam_faillock takes a check of the account for a login, and would forget the failed ones.
+        var wouldLiftLock = password is null && new FileInfo($"/run/faillock/{name}") is { Exists: true, Length: > 0 };
+        return (wouldLiftLock ? null : Pam.Authenticate(account.Name, password, origin)) switch
         {
-            null => (Accepted, $"{role} {account.Name}"),
+            null => (Accepted, $"{role} {account.PasswordDigest()} {account.Name}"),
             { IsUnavailable: true } failure => (Unavailable, $"PAM cannot check {account.Name}: {failure.Text}"),
             var failure => (failure.IsExpired ? Expired : Refused, $"PAM refuses {account.Name}: {failure.Text}"),
         };
@@ -121,7 +142,7 @@ internal sealed class PasswordProcess(RoleGroups groups, TimeProvider time) : ID
                     .ToDictionary(variable => (string)variable.Key, variable => (string?)variable.Value ?? ""),
             };
             var result = await Tool.RunAsync(run, deadline.Token);
-            return result.ExitCode is Accepted or Refused or Expired or Unavailable
+            return result.ExitCode is Accepted or Refused or Expired or Unavailable or NotFound
                 ? (result.ExitCode, result.StandardOutput.Split('\n')[^1])
                 : (-1, $"the check {result.Ending}: {result.Output}");
         }
