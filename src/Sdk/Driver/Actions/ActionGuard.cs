@@ -32,6 +32,12 @@ internal sealed class ActionGuard(ProgramRecords records, ActiveInstance instanc
             await Task.Delay(Pause);
         }
 
+        if (sole.HasUnseenRival)
+        {
+            throw DriverErrors.Unavailable(
+                "an instance of this driver in another container has not handed over, and may still act: end it");
+        }
+
         using var patience = new CancellationTokenSource(Patience);
         if ((await WaitAsync(resource, program => program.Runs, patience.Token))
             .Find(program => program.Runs) is not { } earlier)

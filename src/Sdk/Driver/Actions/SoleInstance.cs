@@ -10,7 +10,7 @@ namespace Microkernel.Driver;
 /// <param name="path">The file that names the process that acts.</param>
 /// <param name="session">This instance's epoch and generation.</param>
 /// <param name="logger">Takes the report of a kill.</param>
-internal sealed partial class SoleInstance(string path, DriverSession session, ILogger logger)
+internal sealed partial class SoleInstance(string path, DriverSession session, ILogger logger) : IDisposable
 {
     /// <summary>A killed process that lasts longer hangs in the kernel, and runs none of its own code again.</summary>
     private const int EndPatienceTicks = 2 * HostProcess.TicksPerSecond;
@@ -18,7 +18,13 @@ internal sealed partial class SoleInstance(string path, DriverSession session, I
     /// <summary>Where a process id has its meaning.</summary>
     private readonly string _scope = $"{HostProcess.BootId}/{new FileInfo("/proc/self/ns/pid").LinkTarget}";
 
+    private readonly NamespaceLock _namespace =
+        new(Path.GetDirectoryName(path)!, $"{new FileInfo("/proc/self/ns/pid").LinkTarget}");
+
     private ProcessKey _killed;
+
+    /// <summary>Whether an instance that this one cannot kill has not resigned.</summary>
+    public bool HasUnseenRival => _namespace.IsHeldElsewhere;
 
     /// <summary>When a predecessor was killed, in the ticks of <see cref="HostProcess.Now"/>; 0 for never.</summary>
     public long KilledAt { get; private set; }
@@ -29,6 +35,7 @@ internal sealed partial class SoleInstance(string path, DriverSession session, I
 
     public void TakeOver() => Try(() =>
     {
+        Try(_namespace.Take);
         if (ReadHolder() is { } holder && holder.Process.Key.Id != Environment.ProcessId)
         {
             // This instance may be the one that has stalled, with its activation in its socket.
@@ -47,8 +54,11 @@ internal sealed partial class SoleInstance(string path, DriverSession session, I
         WholeFile.Write(path, $"{_scope} {self?.Id} {self?.Start} {session.CoreEpoch} {session.Generation}");
     });
 
+    public void Dispose() => _namespace.Dispose();
+
     public void Resign() => Try(() =>
     {
+        _namespace.Dispose();
         if (ReadHolder()?.Process.Key.Id == Environment.ProcessId)
         {
             File.Delete(path);
