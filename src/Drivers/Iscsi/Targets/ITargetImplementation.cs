@@ -7,6 +7,12 @@ internal interface ITargetImplementation
     /// <exception cref="Microkernel.Driver.AgentArgumentException">A parameter is beyond it.</exception>
     void Check(TargetSpec spec);
 
+    /// <summary>Refuses to declare a LUN that would be writable although it is read-only.</summary>
+    /// <exception cref="AgentArgumentException">There is one.</exception>
+    void CheckProtection(TargetSpec spec)
+    {
+    }
+
     /// <summary>Exports the disks; a target that is there already is brought to what is declared.</summary>
     Task StartAsync(TargetSpec spec, CancellationToken deadline);
 

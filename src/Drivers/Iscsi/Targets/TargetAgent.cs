@@ -59,7 +59,8 @@ internal sealed class TargetAgent : IResourceAgent, IDisposable
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
         AgentParameters parameters, CancellationToken cancellationToken)
     {
-        Read(new ParameterReader(parameters, node: ""));
+        var target = Read(new ParameterReader(parameters, node: ""));
+        target.By.CheckProtection(target.Spec);
         return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
     }
 

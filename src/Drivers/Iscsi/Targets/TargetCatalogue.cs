@@ -50,7 +50,7 @@ internal static class TargetCatalogue
             OfLun("vendor", "Vendor that initiators see, at most 8 characters."),
             OfLun("product", "Product that initiators see, at most 16 characters."),
             OfLun("revision", "Revision that initiators see, at most 4 characters."),
-            OfLun("read-only", "Whether initiators may only read; false when not given.", ParameterType.Boolean),
+            OfLun("read-only", "Whether initiators may only read; with LIO, for block devices.", ParameterType.Boolean),
             OfLun(
                 "write-cache",
                 "Whether writes may be acknowledged from the host's memory, and be lost with the host; false when not "

@@ -44,6 +44,19 @@ public sealed class TargetSpecTests
         Assert.Equal(message, refusal.Message);
     }
 
+    [Theory]
+    [InlineData("/srv/disk.img", true)]
+    [InlineData("/dev/loop0", false)]
+    public void ReadOnlyLun_ThatLioWouldLeaveWritable_IsRefused(string device, bool isRefused)
+    {
+        var spec = Read("n1", ("iqn", Iqn), ("lun.1.device", device), ("lun.1.read-only", "true"));
+
+        var refusal = Record.Exception(
+            () => new LioTarget(new ConfigTree("/"), new LioModules()).CheckProtection(spec));
+
+        Assert.Equal(isRefused, refusal is AgentArgumentException);
+    }
+
     private static TargetSpec Read(string node, params (string Name, string Value)[] given) =>
         TargetSpecReader.Read(new ParameterReader(
             new AgentParameters(

@@ -33,6 +33,14 @@ internal sealed class LioTarget(ConfigTree tree, LioModules modules) : ITargetIm
         }
     }
 
+    public void CheckProtection(TargetSpec spec)
+    {
+        if (spec.Luns.FirstOrDefault(lun => lun is { ReadOnly: true, Kind: not LunKind.Block }) is { } writable)
+        {
+            throw Beyond($"lun.{writable.Number}.read-only", "LIO protects only a block device, such as a loop device");
+        }
+    }
+
     public async Task StartAsync(TargetSpec spec, CancellationToken deadline)
     {
         await modules.LoadAsync(deadline);
