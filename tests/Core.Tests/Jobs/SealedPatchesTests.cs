@@ -15,7 +15,7 @@ public sealed class SealedPatchesTests
         var patch = new PatchJob { Command = { "register", "--key=hunter2" }, RebootCommand = "reboot hunter2" };
         var job = new Job { Id = 1, Spec = new() { Patch = patch } };
 
-        var stored = vault.Seal(job, ClusterSnapshot.Empty);
+        var stored = vault.Seal(job);
 
         Assert.DoesNotContain("hunter2", $"{stored}", StringComparison.Ordinal);
         Assert.Equal(job, vault.Open(stored));

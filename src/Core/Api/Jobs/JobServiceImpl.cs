@@ -153,7 +153,7 @@ internal sealed class JobServiceImpl(
     {
         var hasEnded = job.State != JobState.Running;
         write.IfUnchanged(ApiTables.Jobs, $"{job.Id}", read)
-            .Put(ApiTables.Jobs, $"{job.Id}", hasEnded ? JobPolicy.WithoutArguments(job) : vault.Seal(job, read));
+            .Put(ApiTables.Jobs, $"{job.Id}", hasEnded ? JobPolicy.WithoutArguments(job) : vault.Seal(job));
         var isWritten = await writer.CommitAndWaitAsync(write, ct) is not null;
         if (isWritten && hasEnded)
         {

@@ -11,10 +11,9 @@ internal static class SealedPatches
     /// <summary>No Secret can have this name.</summary>
     private const string Name = "(job)";
 
-    /// <summary>A patch may be the upgrade itself, and an earlier core must be able to continue it.</summary>
-    public static Job Seal(this SecretVault vault, Job job, ClusterSnapshot snapshot)
+    public static Job Seal(this SecretVault vault, Job job)
     {
-        if (job.Spec.Patch is not { } patch || snapshot.Reports.Values.DistinctBy(one => one.Version).Count() > 1)
+        if (job.Spec.Patch is not { } patch)
         {
             return job;
         }
