@@ -23,6 +23,19 @@ public sealed class ActionTimeoutsTests
     }
 
     [Theory]
+    [InlineData("30s", "", 120)]
+    [InlineData("5m", "", 300)]
+    [InlineData("30s", "{ operation: migrate_to, timeout: 10s }", 10)]
+    public void Migration_IsShortenedOnlyByItsOwnTimeout(string ofCluster, string operation, int seconds)
+    {
+        var snapshot = Snapshots.Online("a").Declare(Db(operation))
+            .Declare($"kind: Cluster\nmetadata: {{ name: cluster }}\nspec: {{ operationTimeout: {ofCluster} }}");
+
+        Assert.Equal(seconds, ActionTimeouts.Of(
+            snapshot, "db", Order.MigrateTo, record: null, TimeSpan.FromSeconds(120)).TotalSeconds);
+    }
+
+    [Theory]
     [InlineData("libvirt:domain", Order.Stop, 31 * 60)]
     [InlineData("libvirt:domain", Order.Start, 20)]
     [InlineData("ocf:test:any", Order.Stop, 20)]

@@ -30,14 +30,19 @@ internal static class ActionTimeouts
             WithAdvice(snapshot, resource, kind, Declared(snapshot, resource, kind), advised),
             record?.Timeouts.GetValueOrDefault(ResourceOutcome.Name(kind))?.ToTimeSpan() ?? default);
 
-    /// <summary>A timeout, raised to the agent's advice unless the resource or the cluster declares it.</summary>
+    /// <summary>
+    /// A timeout, raised to the agent's advice unless the resource or the cluster declares it. The cluster's does not
+    /// shorten a migration, whose length depends on the guest's memory.
+    /// </summary>
     public static TimeSpan WithAdvice(
-        ClusterSnapshot snapshot, string resource, Order kind, TimeSpan timeout, TimeSpan advised) =>
-        snapshot.Find(Object.SpecOneofCase.Cluster, Defaults.ClusterName)?.Cluster.OperationTimeout is not null ||
-        SpecOf(snapshot, resource).Operations.Any(said => said.Operation == ActionKindMap.Of(kind).Declared
-            && said.Timeout is not null)
-            ? timeout
-            : Waits.Longest(timeout, advised);
+        ClusterSnapshot snapshot, string resource, Order kind, TimeSpan timeout, TimeSpan advised)
+    {
+        var isOwn = SpecOf(snapshot, resource).Operations
+            .Any(said => said.Operation == ActionKindMap.Of(kind).Declared && said.Timeout is not null);
+        var isOfCluster = kind is not (Order.MigrateTo or Order.MigrateFrom)
+            && snapshot.Find(Object.SpecOneofCase.Cluster, Defaults.ClusterName)?.Cluster.OperationTimeout is not null;
+        return isOwn || isOfCluster ? timeout : Waits.Longest(timeout, advised);
+    }
 
     /// <summary>How long the next action may have to wait for one whose end nobody saw.</summary>
     public static TimeSpan OfUnfinished(ResourceRecord? record) => record?.Unfinished?.Timeout?.ToTimeSpan() ?? default;
