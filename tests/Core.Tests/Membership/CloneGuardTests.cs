@@ -19,6 +19,18 @@ public sealed class CloneGuardTests : IDisposable
         Assert.Equal(isAdmitted, Admits(card, address));
     }
 
+    [Theory]
+    [InlineData("00112233-4455-6677-8899-aabbccddeeff", true)]
+    [InlineData("33221100-5544-7766-8899-aabbccddeeff", true)]
+    [InlineData("7c9e6679-7425-40de-944b-e07fc1f90ae7", false)]
+    [InlineData(null, true)]
+    public void Host_WithTheSameAddressAndCard_IsACloneIfItIsAnotherMachine(string? uuid, bool isAdmitted)
+    {
+        Assert.True(Admits("original", "10.0.0.1", "00112233-4455-6677-8899-aabbccddeeff"));
+
+        Assert.Equal(isAdmitted, Admits("original", "10.0.0.1", uuid));
+    }
+
     [Fact]
     public void Container_BehindATranslatedAddress_IsAlwaysAdmitted() =>
         Assert.True(Admits("first", "172.17.0.2") && Admits("second", "172.17.0.3"));
@@ -26,7 +38,8 @@ public sealed class CloneGuardTests : IDisposable
     public void Dispose() => File.Delete(_file);
 
     /// <summary>Each host also has a bridge, which a clone has too.</summary>
-    private bool Admits(string card, string address) => CloneGuard.Admits(
+    private bool Admits(string card, string address, string? uuid = null) => CloneGuard.Admits(
         _file, [IPAddress.Parse("10.0.0.1")],
-        [new(card, [IPAddress.Parse(address)]), new("bridge", [IPAddress.Parse("192.168.122.1")])]);
+        [new(card, [IPAddress.Parse(address)]), new("bridge", [IPAddress.Parse("192.168.122.1")])],
+        uuid is null ? null : Guid.Parse(uuid));
 }

@@ -10,20 +10,22 @@ namespace Microkernel.Core.Rejoining;
 
 /// <summary>
 /// Keeps a copy of a host from speaking for its original, whose fence device would not reach it. A renumbered host
-/// keeps its network cards, and a repaired one its addresses. A copy has neither.
+/// keeps its network cards, and a repaired one its addresses. A copy has neither, or else another UUID.
 /// </summary>
 internal static class CloneGuard
 {
+    private const string MachinePrefix = "machine ";
+
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     /// <summary>Returns when this host may use its data directory. Until then it tells the others why not.</summary>
     public static async Task WaitAsync(CoreOptions options, TimeProvider time, CancellationToken ct)
     {
         var file = Path.Combine(options.DataDirectory, DataNames.NetworkCards);
-        var reason = $"it seems to be a clone, as it has neither an address nor a network card of {options.Node}. "
+        var reason = $"it seems to be a clone, as its hardware is not that of {options.Node}. "
             + $"Switch a clone off. If this is the original on new hardware, delete {file}";
         using var notice = new SystemdNotice();
-        for (var round = 0; !Admits(file, await AddressesAsync(options, ct), [.. Cards()]); round++)
+        for (var round = 0; !Admits(file, await AddressesAsync(options, ct), [.. Cards()], Machine()); round++)
         {
             if (round == 0)
             {
@@ -37,17 +39,41 @@ internal static class CloneGuard
         }
     }
 
-    /// <summary>Decides, and records in the file which cards have the node's addresses.</summary>
-    public static bool Admits(string file, IReadOnlyCollection<IPAddress> ofNode, IReadOnlyList<Card> cards)
+    /// <summary>Decides, and records the machine and which of its cards have the node's addresses.</summary>
+    public static bool Admits(
+        string file, IReadOnlyCollection<IPAddress> ofNode, IReadOnlyList<Card> cards, Guid? uuid)
     {
         var recorded = File.Exists(file) ? File.ReadAllLines(file) : [];
-        var own = cards.Where(card => card.Addresses.Intersect(ofNode).Any()).Select(card => card.Mac).Order().ToList();
-        if (own.Count > 0 && !own.SequenceEqual(recorded))
+        // Firmware and kernels disagree about the order of the first eight bytes.
+        string[] machine = uuid is null ? [] : [MachinePrefix + $"{uuid:N}"[16..]];
+        var recordedMachine = recorded.Where(line => line.StartsWith(MachinePrefix, StringComparison.Ordinal));
+        if (uuid is not null && recordedMachine.Except(machine).Any())
         {
-            File.WriteAllLines(file, own);
+            return false;
+        }
+
+        var own = cards.Where(card => card.Addresses.Intersect(ofNode).Any()).Select(card => card.Mac).Order().ToList();
+        if (own.Count > 0 && !own.Concat(machine).SequenceEqual(recorded))
+        {
+            File.WriteAllLines(file, own.Concat(machine));
         }
 
         return own.Count > 0 || recorded.Length == 0 || cards.Any(card => recorded.Contains(card.Mac));
+    }
+
+    /// <summary>
+    /// Null unless the machine's own systemd runs this, since a container moves between machines. Null under Xen too,
+    /// whose guests get another UUID at each start unless they are given one.
+    /// </summary>
+    private static Guid? Machine()
+    {
+        const string UuidFile = "/sys/class/dmi/id/product_uuid";
+        var isOfMachine = Environment.IsPrivilegedProcess && !File.Exists("/run/systemd/container")
+            && !File.Exists("/sys/hypervisor/uuid")
+            && Environment.GetEnvironmentVariable("INVOCATION_ID") is not null;
+        return isOfMachine && File.Exists(UuidFile) && Guid.TryParse(File.ReadAllText(UuidFile), out var uuid)
+            ? uuid
+            : null;
     }
 
     private static IEnumerable<Card> Cards() =>

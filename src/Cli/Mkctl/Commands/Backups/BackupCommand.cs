@@ -16,6 +16,11 @@ internal sealed class BackupCommand : ClusterCommand
     };
 
     private readonly PassphraseOption _passphrase = new("Add this node's keys and settings under a passphrase.");
+    private readonly Option<bool> _createPassphrase = new("--create-passphrase")
+    {
+        Description = $"Write a random passphrase to the {PassphraseOption.Flag} if that does not exist yet.",
+    };
+
     private readonly LocalDaemon _daemon = new();
 
     /// <summary>Creates the command.</summary>
@@ -25,6 +30,7 @@ internal sealed class BackupCommand : ClusterCommand
         Add(_file);
         Add(_stale);
         Add(_passphrase);
+        Add(_createPassphrase);
         _daemon.AddTo(this);
     }
 
@@ -43,6 +49,11 @@ internal sealed class BackupCommand : ClusterCommand
         {
             throw new CommandFailure(ExitCodes.Failed, $"{path}: the file exists already; nothing was written.",
                 "Choose another name, or move the existing file.");
+        }
+
+        if (session.Value(_createPassphrase))
+        {
+            _passphrase.CreateIfMissing(session);
         }
 
         var passphrase = _passphrase.Read(session, isNew: true);

@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Security.Cryptography;
+using System.Text;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
@@ -39,6 +41,31 @@ internal sealed class PassphraseOption : Option<string?>
         return typed[0] == typed[^1]
             ? typed[0]
             : throw new CommandFailure(ExitCodes.Usage, "The two passphrases differ.");
+    }
+
+    /// <summary>Writes a random passphrase, but never over one that earlier backups may need.</summary>
+    public void CreateIfMissing(CommandSession session)
+    {
+        var path = session.Value(this);
+        if (path is null or "-")
+        {
+            throw CommandFailure.Usage(Flag, path ?? "", "the path of a file for the passphrase");
+        }
+
+        if (File.Exists(path))
+        {
+            return;
+        }
+
+        using var file = new FileStream(path, new FileStreamOptions
+        {
+            Mode = FileMode.CreateNew,
+            Access = FileAccess.Write,
+            UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
+        });
+        file.Write(Encoding.ASCII.GetBytes($"{RandomNumberGenerator.GetHexString(48, lowercase: true)}\n"));
+        file.Flush(flushToDisk: true);
+        session.Remark($"Wrote a new passphrase to {path}. Keep a copy of it outside the cluster.");
     }
 
     private static string ReadText(CommandSession session, string path)
