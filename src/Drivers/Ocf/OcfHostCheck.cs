@@ -3,7 +3,7 @@ using Microkernel.Driver;
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>Looks at the links of addresses every second, and less often at all that costs more.</summary>
-internal sealed class OcfHostCheck(BootCheck boot, TimeProvider time) : IHostCheck
+internal sealed class OcfHostCheck(BootCheck boot, FailureWatch watch, TimeProvider time) : IHostCheck
 {
     private readonly Carriers _carriers = new(time);
     private readonly Dictionary<string, Look> _looks = [];
@@ -29,7 +29,8 @@ internal sealed class OcfHostCheck(BootCheck boot, TimeProvider time) : IHostChe
         }
 
         var obstacle = look.Link is null ? null : _carriers.Against(look.Link);
-        var problem = obstacle is { Code: Carriers.Unreachable } && address.IsPresent
+        var problem = obstacle is { Code: Carriers.Unreachable }
+            && (address.IsPresent || watch.AwaitsLink(resource.Name))
             ? new ResourceProblem(
                 obstacle.Code, $"Clients cannot reach {address.Ip}, because {obstacle.Reason}.",
                 $"Check the cable and the switch. To see why it does not move: mkctl why {resource.Name}")

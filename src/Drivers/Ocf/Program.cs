@@ -64,7 +64,8 @@ public static class Program
         builder.AddResources(Units);
         builder.AddResources(setup => CheckAgents.Create(setup.Value(stateDirectory), setup.Time));
         builder.AddResources(setup => new ServiceAgentClass(Scripts(setup), Units(setup)));
-        builder.CheckHost(setup => new OcfHostCheck(new(new UnitFiles(setup.Value(systemdDirectory))), setup.Time));
+        builder.CheckHost(setup =>
+            new OcfHostCheck(new(new UnitFiles(setup.Value(systemdDirectory))), Watch(setup), setup.Time));
         builder.AddOption(filesDirectory).AddService(
             Capability.Files,
             setup => new FileGrpcService(setup, new FileRecords(setup.Value(filesDirectory), setup.Time)));

@@ -76,11 +76,12 @@ public sealed class OffTests
         Assert.Equal(FenceVerdict.VerifiedOff, (await OffAsync(agent)).Verdict);
     }
 
-    [Fact]
-    public async Task Off_PythonWarnsOfTheAgentsSource_ThatIsNotGivenAsTheReason()
+    [Theory]
+    [InlineData("ocf-exit-reason:no route")]
+    [InlineData("2027-01-09 01:00:00,000 ERROR: no route")]
+    public async Task Off_Fails_OnlyAStatedReasonOrAnErrorOfTheLibraryIsQuoted(string line)
     {
-        using var agent = new ScriptedAgent(
-            "off) echo 'no route'; printf '%s\\n' '/usr/sbin/fence_x:5: DeprecationWarning: old' '  from pipes import quote' >&2; exit 1;;");
+        using var agent = new ScriptedAgent($"off) echo '{line}' >&2; echo 'admin:hunter2' >&2; exit 1;;");
 
         Assert.EndsWith(
             "no route; the device says that it is still on", (await OffAsync(agent)).Reason, StringComparison.Ordinal);

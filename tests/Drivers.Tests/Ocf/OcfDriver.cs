@@ -42,6 +42,8 @@ public static class OcfDriver
         string agent, ResourceAction action, params (string Name, string Value)[] parameters)
     {
         var request = TestDriver.Request($"op{Interlocked.Increment(ref _operations)}");
+        // The scripts that other tests run meanwhile carry the usual name, and would count as what a unit has left.
+        request.Resource = agent.StartsWith("systemd:", StringComparison.Ordinal) ? "unit" : request.Resource;
         request.Agent = agent;
         request.Action = action;
         foreach (var (name, value) in parameters)

@@ -61,7 +61,8 @@ internal static class WatchdogCheck
         {
             return Finding.Critical(
                 Check, $"The settings name {path}, and there is no such device.",
-                "Load its module, for example with 'modprobe softdog', and list it in /etc/modules-load.d.");
+                "Have the core load its module: run 'systemctl edit microkerneld', and add a line such as "
+                + "'ExecStartPre=-/sbin/modprobe softdog' to [Service]. Ubuntu ignores watchdogs in modules-load.d.");
         }
 
         var (device, attributes, identity) = Inspect(path, root);

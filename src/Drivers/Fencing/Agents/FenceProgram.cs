@@ -119,14 +119,16 @@ internal sealed class FenceProgram(
         {
             throw new AgentMetadataException(e.Message, e);
         }
+
+        var reply = new FenceReply(result, new SecretMask([]));
         if (result.TimedOut || result.ExitCode is < 0 or > ExitCodeMax)
         {
-            throw new AgentMetadataException($"metadata {result.Ending}: {result.LastLine}", new TimeoutException());
+            throw new AgentMetadataException(reply.Reason("metadata"), new TimeoutException());
         }
 
         if (result.ExitCode != 0)
         {
-            throw new AgentMetadataException($"metadata {result.Ending}: {result.LastLine}");
+            throw new AgentMetadataException(reply.Reason("metadata"));
         }
 
         var agent = AgentMetadata.Parse(name, result.StandardOutput);

@@ -42,7 +42,9 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
         {
             var tail = new OutputTail();
             tail.Append(System.Text.Encoding.UTF8.GetBytes(result.StandardOutput + result.Output));
-            return result.IsTraced ? "" : tail.Text(mask);
+            var isTraced = $"\n{result.WholeOutput}\n{result.Output}\n{result.StandardOutput}"
+                .Contains("\n+", StringComparison.Ordinal);
+            return isTraced ? "" : tail.Text(mask);
         }
     }
 
@@ -84,36 +86,33 @@ internal sealed partial class FenceReply(ToolResult result, SecretMask mask)
         !result.TimedOut && result.ExitCode == StatusOff && string.IsNullOrWhiteSpace(result.Output)
             && !On().IsMatch(result.StandardOutput);
 
-    /// <summary>Says in one sentence how an action of the agent failed.</summary>
+    /// <summary>Says in one sentence, which every role can read, how an action of the agent failed.</summary>
     public string Reason(string action)
     {
-        var output = UsageHint().Replace(PythonWarning().Replace(Output, ""), "");
-        var said = LogTime().Replace(output, "").Split('\n').LastOrDefault(line => line.Trim().Length > 0) ?? "";
+        var said = LibraryError().Matches(UsageHint().Replace(Output, "")).LastOrDefault()?.Groups["error"].Value ?? "";
         if (said.Length > ReasonLengthMax)
         {
             said = string.Concat(said.AsSpan(0, ReasonLengthMax), "…");
         }
 
-        return $"{action} {result.Ending}" + (said.Length == 0 ? "" : $": {said}");
+        return said.Length == 0 ? result.Explain($"{action} {result.Ending}") : $"{action} {result.Ending}: {said}";
     }
 
     /// <summary>The library of fence-agents exits with 1 for every failure, and names it only in words.</summary>
     private bool LibrarySays(string failure) =>
         result.ExitCode == 1 && result.Output.Contains($"Failed: {failure}", StringComparison.Ordinal);
 
-    /// <summary>
-    /// What Python prints about an agent's source at each start, and the line of source that follows.
-    /// </summary>
-    [GeneratedRegex(@"^\S+:\d+: \w+Warning: .*(\n  .*)?", RegexOptions.Multiline)]
-    private static partial Regex PythonWarning();
-
     /// <summary>The library prints this after the real cause, also when that is a missing program.</summary>
     [GeneratedRegex("^.*Please use '-h' for usage", RegexOptions.Multiline)]
     private static partial Regex UsageHint();
 
-    /// <summary>With its time, the same failure would be a new finding at each check.</summary>
-    [GeneratedRegex(@"^[\d-]{10} [\d:,]{12} ", RegexOptions.Multiline)]
-    private static partial Regex LogTime();
+    /// <summary>
+    /// An error in the words of the library or of Python. With its time, it would be a new finding at each check.
+    /// </summary>
+    [GeneratedRegex(
+        @"^([\d-]{10} [\d:,]{12} (?<error>ERROR: .+)|(?<error>((ERROR: )?Failed|ModuleNotFoundError): .+))",
+        RegexOptions.Multiline)]
+    private static partial Regex LibraryError();
 
     [GeneratedRegex(@"\boff\b", RegexOptions.IgnoreCase)]
     private static partial Regex Off();

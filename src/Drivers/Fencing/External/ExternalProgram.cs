@@ -112,7 +112,7 @@ internal sealed class ExternalProgram(string name, string path, AgentMetadataCac
                 deadline);
             return !result.TimedOut && result.ExitCode == 0
                 ? result.StandardOutput
-                : throw new AgentMetadataException($"{question} {result.Ending}: {result.LastLine}");
+                : throw new AgentMetadataException(result.Explain($"{path} {question} {result.Ending}"));
         }
         catch (ToolStartException e)
         {

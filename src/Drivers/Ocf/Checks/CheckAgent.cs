@@ -75,7 +75,7 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
         }
 
         var run = await RunAsync(settings, operation.Timeout * ShareOfOperation, cancellationToken);
-        run = run with { Definition = DefinitionOf(operation) };
+        run = new(ShellCommand.WithoutOutput(run.Failure)) { Definition = DefinitionOf(operation) };
         var next = result?.After(run, settings.Rise, settings.Fall) ?? run;
         if (next != result)
         {
@@ -117,7 +117,7 @@ internal sealed class CheckAgent(ICheck check, ResourceNotes results, TimeProvid
             $"Correct the check or the host. The failure does not count before 'mkctl restart {resource}'.")
         : new(
             "MK-CHECK-FAILED", $"{resource} fails: {result.Failure?.TrimEnd('.')}.",
-            $"Repair what it checks on that host; 'mkctl get resource {resource} -o yaml' shows the check.");
+            $"Repair what it checks on that host; 'mkctl agent test {resource} monitor' shows its output.");
 
     // The run counts towards neither rise nor fall.
     private async Task<ResourceResult> TestAsync(ResourceOperation operation, CancellationToken ct)

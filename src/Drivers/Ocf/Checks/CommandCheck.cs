@@ -14,7 +14,7 @@ internal sealed class CommandCheck : ICheck
         Parameters =
         {
             Required("command", "The command, such as pidof haproxy."),
-            Optional("user", "Who runs it instead of root, as USER or USER:GROUP."),
+            Optional("user", "Who runs it instead of root, as USER or USER:GROUP. Of USER,USER the first that exists."),
         },
     };
 

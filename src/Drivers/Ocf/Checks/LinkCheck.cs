@@ -17,17 +17,14 @@ internal sealed class LinkCheck : ICheck
     public CheckRun Prepare(ParameterReader reader, AgentParameters given)
     {
         var name = reader.Required("interface");
-        return deadline => LookAsync(name, deadline);
+        return _ => Task.FromResult(Look(name));
     }
 
-    private static async Task<string?> LookAsync(string name, CancellationToken deadline)
+    private static string? Look(string name)
     {
-        var folder = $"/sys/class/net/{name}";
         try
         {
-            // Interfaces that cannot detect a link, such as tunnels, are "unknown" while they are up.
-            var state = await File.ReadAllTextAsync($"{folder}/operstate", deadline);
-            return state.Trim() is "up" or "unknown" ? null : $"{name} has no link";
+            return new Cables().HasLink(name) ? null : $"{name} has no link";
         }
         catch (IOException)
         {

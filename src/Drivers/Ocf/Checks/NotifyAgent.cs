@@ -185,7 +185,8 @@ internal sealed class NotifyAgent(ResourceNotes states, ResourceNotes results, T
 
         if (failure is not null)
         {
-            _failures.TryAdd(resource, $"The script '{script}' of {resource} has failed: {failure}.");
+            _failures.TryAdd(
+                resource, $"The script '{script}' of {resource} has failed: {ShellCommand.WithoutOutput(failure)}.");
         }
     }
 }

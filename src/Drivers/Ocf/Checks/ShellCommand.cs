@@ -4,22 +4,26 @@ namespace Microkernel.Drivers.Ocf;
 
 /// <summary>An operator's command line.</summary>
 /// <param name="text">What the shell runs.</param>
-/// <param name="user">USER or USER:GROUP; null for the driver's own.</param>
+/// <param name="user">USER or USER:GROUP, where USER may list several; null for the driver's own.</param>
 /// <param name="given">The resource's parameters. If any is a secret, the command's output is not shown.</param>
 internal sealed class ShellCommand(string text, string? user, AgentParameters given)
 {
-    private const int ShownLengthMax = 200;
     private const int NotExecutable = 126, NotFound = 127;
 
     // runuser would open a session of PAM, which logs two lines for each run.
     private const string AsUser = """
-        exec setpriv --reuid="$1" --regid="${2:-$(id -g -- "$1" 2>/dev/null)}" --init-groups --reset-env \
+        IFS=,
+        for user in $1; do group=$(id -g -- "$user" 2>/dev/null) && break; done
+        exec setpriv --reuid="$user" --regid="${2:-$group}" --init-groups --reset-env \
             env PATH="$PATH" LANG="$LANG" LC_ALL="$LC_ALL" sh
         """;
 
     public static string Quoted(string word) => $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    /// <summary>Runs it, and returns why it has failed; null if it has succeeded.</summary>
+    /// <summary>Returns the part of a failure that every role may read.</summary>
+    public static string? WithoutOutput(string? failure) => failure?.Split('\n')[0];
+
+    /// <summary>Runs it, and returns why it has failed, with its output from the second line on; else null.</summary>
     /// <exception cref="OperationCanceledException">Its time was up, and it was killed.</exception>
     /// <exception cref="CommandNotRunException">It could not be started.</exception>
     public Task<string?> RunAsync(CancellationToken deadline)
@@ -52,10 +56,10 @@ internal sealed class ShellCommand(string text, string? user, AgentParameters gi
             var lacksUser = result.ExitCode == 1 && result.Output.StartsWith("setpriv:", StringComparison.Ordinal);
             if (lacksUser || result.ExitCode is NotExecutable or NotFound)
             {
-                throw new CommandNotRunException($"the command could not be run{LastLine(result)}");
+                throw new CommandNotRunException(Describe("could not be run", result));
             }
 
-            return result.ExitCode == 0 ? null : $"the command {result.Ending}{LastLine(result)}";
+            return result.ExitCode == 0 ? null : Describe(result.Ending, result);
         }
         catch (ToolStartException e)
         {
@@ -63,11 +67,8 @@ internal sealed class ShellCommand(string text, string? user, AgentParameters gi
         }
     }
 
-    private string LastLine(ToolResult result)
-    {
-        // A bar separates a problem from its remedy, and the message of a Nagios plugin from its figures.
-        var line = PrintableText.Of(result.LastLine.Split('|')[0].Trim());
-        var isShown = line.Length > 0 && !given.SecretValues.Any();
-        return isShown ? $" ({string.Concat(line.EnumerateRunes().Take(ShownLengthMax))})" : "";
-    }
+    private string Describe(string ending, ToolResult result) => given.SecretValues.Any()
+        ? $"the command {ending}"
+        // A bar separates a problem from its remedy.
+        : $"{PrintableText.Of(result.Explain($"the command {ending}").Split('|')[0])}\n{result.Output}".TrimEnd();
 }

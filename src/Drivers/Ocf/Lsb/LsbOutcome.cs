@@ -49,12 +49,7 @@ internal static class LsbOutcome
             (Outcome.Ok, _) => ResourceState.Stopped,
             _ => ResourceState.Failed,
         };
-        if (outcome is not (Outcome.Ok or Outcome.TimedOut) && result.LastLine.Length > 0)
-        {
-            reason += ": " + result.LastLine;
-        }
-
-        return new ResourceResult(outcome, state, reason)
+        return new ResourceResult(outcome, state, outcome == Outcome.Ok ? "" : result.Explain(reason))
         {
             ExitCode = result.ExitCode,
             Output = result.Output,

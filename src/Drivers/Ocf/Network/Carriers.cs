@@ -12,15 +12,16 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
 
     private const string Unsteady = "MK-LINK-UNSTEADY";
 
+    /// <summary>A classic spanning tree blocks a port for 30 s after its link has returned.</summary>
+    public static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(45);
+
     /// <summary>When a switch restarts, all hosts must have reported their loss before an address leaves one.</summary>
     private static readonly TimeSpan DownAfter = TimeSpan.FromSeconds(4);
 
     /// <summary>How much sooner a link is down for each recent outage, however long that was.</summary>
     private static readonly TimeSpan PerOutage = TimeSpan.FromSeconds(1);
 
-    /// <summary>A classic spanning tree blocks a port for 30 s after its link has returned.</summary>
-    private static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(45);
-
+    private readonly Cables _cables = new(folder);
     private readonly Dictionary<string, (bool IsUp, long? Since, int Outages)> _seen = [];
 
     /// <summary>Returns why an address should not be on a link; null if nothing is known against that.</summary>
@@ -56,24 +57,20 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
     /// <summary>Returns null for an interface that a start may yet create, switch on or give its first port.</summary>
     private bool? HasCarrier(string link)
     {
-        const int SwitchedOn = 1;
         try
         {
-            // Interfaces that cannot detect a link, such as tunnels, are "unknown" while they are up.
-            if (Read("operstate") is "up" or "unknown")
+            if (_cables.HasLink(link))
             {
                 return true;
             }
 
             var ports = $"{folder}/{link}/brif";
-            var isUnused = (Convert.ToInt32(Read("flags"), 16) & SwitchedOn) == 0 && !_seen.ContainsKey(link);
+            var isUnused = !_cables.IsSwitchedOn(link) && !_seen.ContainsKey(link);
             return isUnused || (Directory.Exists(ports) && Directory.GetFileSystemEntries(ports) is []) ? null : false;
         }
         catch (IOException)
         {
             return null;
         }
-
-        string Read(string file) => File.ReadAllText($"{folder}/{link}/{file}").Trim();
     }
 }

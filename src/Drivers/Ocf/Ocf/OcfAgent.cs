@@ -124,7 +124,9 @@ internal sealed class OcfAgent(
                 ? []
                 : [new ParameterProblem
                 {
-                    Message = OcfOutcome.Reason(result),
+                    Message = OcfOutcome.Reason(result) + (result is { StatedReason: "", Output: not "" }
+                        ? "; 'mkctl agent test' shows what validate-all prints"
+                        : ""),
                     Everywhere = result.ExitCode == OcfExitCode.Configured,
                 }];
         }
@@ -191,7 +193,7 @@ internal sealed class OcfAgent(
         }
         if (result.TimedOut || result.StandardOutput.Length == 0)
         {
-            throw new AgentMetadataException($"meta-data {result.Ending}: {result.LastLine}");
+            throw new AgentMetadataException(result.Explain($"{path} meta-data {result.Ending}"));
         }
 
         // Some agents print their metadata and exit with an error where their program is not installed.

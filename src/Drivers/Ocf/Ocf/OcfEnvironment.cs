@@ -83,7 +83,7 @@ internal sealed class OcfEnvironment(string root, string provider, string type, 
         environment["OCF_RESOURCE_PROVIDER"] = provider;
         environment["OCF_RESOURCE_TYPE"] = type;
         environment["OCF_OUTPUT_FORMAT"] = "text";
-        environment["OCF_EXIT_REASON_PREFIX"] = OcfOutcome.ReasonPrefix;
+        environment["OCF_EXIT_REASON_PREFIX"] = ToolResult.ReasonPrefix;
         environment["HA_RSCTMP"] = TemporaryFolder;
         // Messages come to us by standard error; by a facility or a file each would cost more processes.
         environment["HA_LOGFACILITY"] = "none";

@@ -6,13 +6,6 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>What an exit code of an OCF agent means for an action.</summary>
 internal static class OcfOutcome
 {
-    /// <summary>
-    /// Agents put this before the one line that says what is wrong (ocf_exit_reason in ocf-shellfuncs).
-    /// </summary>
-    public const string ReasonPrefix = "ocf-exit-reason:";
-
-    private const int ReasonLengthMax = 300;
-
     public static ResourceResult Of(ResourceOperation operation, ToolResult result)
     {
         var (outcome, state) = result.TimedOut
@@ -31,21 +24,8 @@ internal static class OcfOutcome
     }
 
     /// <summary>Says why in one sentence: the agent's own words, before them what its exit code means.</summary>
-    public static string Reason(ToolResult result)
-    {
-        var meaning = result.TimedOut || result.Signal > 0
-            ? $"the agent {result.Ending}"
-            : OcfExitCode.Meaning(result.ExitCode);
-        var lines = result.Output.Split('\n');
-        var said = lines.LastOrDefault(line => line.StartsWith(ReasonPrefix, StringComparison.Ordinal));
-        said = said is null ? result.LastLine : said[ReasonPrefix.Length..].Trim();
-        if (said.Length > ReasonLengthMax)
-        {
-            said = string.Concat(said.AsSpan(0, ReasonLengthMax), "…");
-        }
-
-        return said.Length == 0 ? meaning : $"{meaning}: {said}";
-    }
+    public static string Reason(ToolResult result) => result.Explain(
+        result.TimedOut || result.Signal > 0 ? $"the agent {result.Ending}" : OcfExitCode.Meaning(result.ExitCode));
 
     private static (Outcome Outcome, ResourceState State) OfMonitor(int code) => code switch
     {

@@ -36,6 +36,13 @@ internal static partial class ScriptIdentity
         var alias = TargetOf(path, text) is { } target ? $"ocf:{target.Directory!.Name}:{target.Name}" : "";
         var type = (alias.Length > 0 ? alias : agent.Name).Replace(Common, "", StringComparison.Ordinal);
         var traits = new AgentTraits { AliasOf = alias, IgnoresName = text.Length > 0 && !ReadsName().IsMatch(text) };
+        if (PackagedService.ByAgent.GetValueOrDefault(type) is { } packaged)
+        {
+            traits.PackagedServices.Add(packaged.Names);
+            traits.ConfigurationParameter = packaged.Parameter;
+            traits.PackagedConfigurations.Add(packaged.Configurations);
+        }
+
         var hasFixedDefaults = traits.IgnoresName || WithFixedDefaults.Contains(type);
         var corrected = Corrections.GetValueOrDefault(type);
         foreach (var parameter in agent.Parameters.Where(one => corrected?.Contains(one.Name) ?? one.Unique))

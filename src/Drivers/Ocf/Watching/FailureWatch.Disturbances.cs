@@ -6,6 +6,11 @@ namespace Microkernel.Drivers.Ocf;
 
 internal sealed partial class FailureWatch
 {
+    private static readonly TimeSpan LinkInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>Whether a resource's address is missing only because its interface has no link.</summary>
+    public bool AwaitsLink(string resource) => Find(resource) is { AwaitsLink: true };
+
     /// <summary>Runs a monitor, and repeats it while a running resource is only disturbed.</summary>
     private async Task<ResourceResult> LookAsync(
         ResourceOperation operation, Func<Task<ResourceResult>> monitor, SystemdUnit? unit, Func<Task>? start)
@@ -18,9 +23,21 @@ internal sealed partial class FailureWatch
 
         var signs = TakeSigns(resource);
         var found = await monitor();
+        if (found.Outcome == Outcome.Ok)
+        {
+            resource?.Link = ServiceAddress.Of(operation.Agent, operation.Parameters)?.FindLink();
+        }
+
         if (found.Outcome == Outcome.Ok || resource is not { WasRunning: true })
         {
             return found;
+        }
+
+        // Network managers remove addresses with the link. A failure would stop the group if no host had one.
+        if (resource.AwaitsLink || IsUnplugged(resource.Link))
+        {
+            _ = AwaitLinkAsync(resource, ServiceAddress.Of(operation.Agent, operation.Parameters));
+            return new ResourceResult(Outcome.Ok, ResourceState.Started);
         }
 
         resource.WasRunning = false;
@@ -45,6 +62,48 @@ internal sealed partial class FailureWatch
 
             return await monitor();
         }
+    }
+
+    private static bool IsUnplugged(string? link)
+    {
+        try
+        {
+            return link is not null && new Cables() is var cables && cables.IsSwitchedOn(link) && !cables.HasLink(link);
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Asks for the monitor that puts the address back as soon as the host is in its network again.</summary>
+    private async Task AwaitLinkAsync(WatchedResource resource, ServiceAddress? address)
+    {
+        lock (_lock)
+        {
+            resource.Signs |= Signs.NetworkChanged;
+            if (resource.AwaitsLink)
+            {
+                return;
+            }
+
+            resource.AwaitsLink = true;
+        }
+
+        while (IsUnplugged(resource.Link) && !resource.Forgotten.IsCancellationRequested)
+        {
+            await Task.Delay(LinkInterval, _setup.Time);
+        }
+
+        // The host's own address may have to come from DHCP, through a port that its switch still blocks.
+        var returned = _setup.Time.GetTimestamp();
+        while (address?.FindLink() is null && _setup.Time.GetElapsedTime(returned) < Carriers.SteadyAfter)
+        {
+            await Task.Delay(LinkInterval, _setup.Time);
+        }
+
+        resource.AwaitsLink = false;
+        Report(resource, $"{resource.Link} has a link again");
     }
 
     private Signs TakeSigns(WatchedResource? resource)

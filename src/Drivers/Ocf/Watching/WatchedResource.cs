@@ -47,6 +47,12 @@ internal sealed class WatchedResource : IDisposable
     /// <summary>Whether its last monitor found it running.</summary>
     public bool WasRunning { get; set; }
 
+    /// <summary>The interface on which its address was last seen.</summary>
+    public string? Link { get; set; }
+
+    /// <summary>Whether the host has removed its address for as long as that interface has no link.</summary>
+    public bool AwaitsLink { get; set; }
+
     /// <summary>What has happened since its last monitor began.</summary>
     public Signs Signs { get; set; }
 

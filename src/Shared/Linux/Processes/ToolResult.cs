@@ -3,6 +3,11 @@ namespace Microkernel.Linux;
 /// <summary>How a run of a program ended.</summary>
 public sealed class ToolResult
 {
+    /// <summary>Scripts put this before the line that says what is wrong, as ocf_exit_reason does.</summary>
+    public const string ReasonPrefix = "ocf-exit-reason:";
+
+    private const int ReasonLengthMax = 300;
+
     /// <summary>Exit code; 128 and the signal's number when a signal ended it, -1 when nobody can tell.</summary>
     public required int ExitCode { get; init; }
 
@@ -22,13 +27,12 @@ public sealed class ToolResult
     public string WholeOutput { get; init; } = "";
 
     /// <summary>
-    /// Whether a shell has traced its commands, as after <c>set -x</c>. Any line may then be a part of a secret that
-    /// the script has read, so none may be quoted in a reason, which every role can read.
+    /// What a script has stated after <see cref="ReasonPrefix"/>; empty for nothing. Every role can read a reason, so
+    /// it quotes nothing else: any other line may contain a secret that the script has read from a file.
     /// </summary>
-    public bool IsTraced => $"\n{WholeOutput}\n{Output}\n{StandardOutput}".Contains("\n+", StringComparison.Ordinal);
-
-    /// <summary>The line of its output that a reason may quote; empty if there is none.</summary>
-    public string LastLine => IsTraced ? "" : Output.Split('\n')[^1];
+    public string StatedReason => Output.Split('\n')
+        .LastOrDefault(line => line.StartsWith(ReasonPrefix, StringComparison.Ordinal))?[ReasonPrefix.Length..].Trim()
+        ?? "";
 
     /// <summary>Standard output when it was kept apart; not masked, since it is data.</summary>
     public string StandardOutput { get; init; } = "";
@@ -44,4 +48,9 @@ public sealed class ToolResult
         (_, _, > 0) => $"was ended by signal {Signal}",
         _ => $"exited with {ExitCode}",
     };
+
+    /// <summary>Returns a description of the failure, followed by the <see cref="StatedReason"/>.</summary>
+    public string Explain(string failure) => StatedReason.Length == 0 ? failure
+        : StatedReason.Length <= ReasonLengthMax ? $"{failure}: {StatedReason}"
+        : $"{failure}: {StatedReason[..ReasonLengthMax]}…";
 }

@@ -5,6 +5,9 @@ namespace Microkernel.Notify.Delivery;
 /// <param name="Text">For people: its answer, or why not.</param>
 internal sealed record DeliveryResult(bool IsDelivered, string Text)
 {
+    /// <summary>A script's last line, which only the host's log may show.</summary>
+    public string Output { get; init; } = "";
+
     /// <summary>Whether the receiver works, but will never take this message as it is.</summary>
     public bool IsRefused { get; init; }
 

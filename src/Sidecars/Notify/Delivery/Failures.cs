@@ -19,7 +19,7 @@ internal sealed partial class Failures(ILogger logger)
         // The first reason stays: one that has a time in it would have the store written at each attempt.
         else if (_reasons.TryAdd(alert, result.Text))
         {
-            LogFailed(logger, alert, result.Text);
+            LogFailed(logger, alert, $"{result.Text} {result.Output}".TrimEnd());
         }
     }
 

@@ -31,9 +31,11 @@ internal static class AlertScript
                 Secrets = receiver.Secrets.Values,
             };
             var result = await Tool.RunAsync(run, limit.Token);
-            var output = result.LastLine is { Length: > 0 } text ? $": {text}" : "";
-            return new DeliveryResult(result is { ExitCode: 0, TimedOut: false }, Senders.OneLine(
-                $"{script.Path} {result.Ending}{output}", receiver));
+            var text = Senders.OneLine(result.Explain($"{script.Path} {result.Ending}"), receiver);
+            return new DeliveryResult(result is { ExitCode: 0, TimedOut: false }, text)
+            {
+                Output = Senders.OneLine(result.Output.Split('\n')[^1], receiver),
+            };
         }
         catch (ToolStartException e)
         {

@@ -90,7 +90,7 @@ public sealed class AlertScriptTests(RealReceivers receivers) : IClassFixture<Re
     }
 
     [Theory]
-    [InlineData("echo no $word >&2; exit 3", "exited with 3: no ********")]
+    [InlineData("echo ocf-exit-reason:no $word >&2; echo more >&2; exit 3", "exited with 3: no ********")]
     [InlineData("sleep 600", "ran out of time")]
     public async Task Agent_FailsOrHangs_IsReportedWithoutItsSecrets(string text, string reason)
     {
@@ -118,7 +118,7 @@ public sealed class AlertScriptTests(RealReceivers receivers) : IClassFixture<Re
 
         var result = await RunAsync(Of(new ScriptAlert { Path = _folder.File("agent"), User = "nobody" }), Events[0]);
 
-        Assert.EndsWith("exited with 0: nobody a", result.Text, StringComparison.Ordinal);
+        Assert.Equal("nobody a", result.Output);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -47,10 +47,12 @@ public sealed class CheckAgentTests : IAsyncLifetime
     [Fact]
     public async Task Failure_IsAProblem_AndAStopDeletesItWithTheResult()
     {
-        var failed = await ActAsync("command", ResourceAction.Start, ("command", "echo no backend; exit 2"));
+        var failed = await ActAsync(
+            "command", ResourceAction.Start, ("command", "echo ocf-exit-reason:no backend; echo hunter2; exit 2"));
         var stopped = await ActAsync("command", ResourceAction.Stop);
 
-        Assert.Matches(@"^warning MK-CHECK-FAILED .*exited with 2 \(no backend\)", failed["problem:command"]);
+        Assert.Matches(@"^warning MK-CHECK-FAILED .*exited with 2: no backend\.", failed["problem:command"]);
+        Assert.DoesNotContain("hunter2", failed["problem:command"], StringComparison.Ordinal);
         Assert.Equal(("", ""), (stopped["command"], stopped["problem:command"]));
     }
 
@@ -209,16 +211,17 @@ public sealed class CheckAgentTests : IAsyncLifetime
     [Theory]
     [InlineData("daemon", "daemon")]
     [InlineData("daemon:bin", "bin")]
+    [InlineData("no-such-user,daemon,root", "daemon")]
     public async Task Command_WithAUser_RunsAsThatUserWithoutALoginSession(string user, string group)
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root to change the user");
 
         var told = await ActAsync(
-            "command", ResourceAction.Start, ("command", "echo $(id -un) $(id -gn) $USER $HOME $PPID; false"),
-            ("user", user));
+            "command", ResourceAction.Start,
+            ("command", "echo ocf-exit-reason:$(id -un) $(id -gn) $USER $HOME $PPID; false"), ("user", user));
 
         Assert.Contains(
-            $"(daemon {group} daemon /usr/sbin {Environment.ProcessId})", told["problem:command"],
+            $": daemon {group} daemon /usr/sbin {Environment.ProcessId}.", told["problem:command"],
             StringComparison.Ordinal);
     }
 

@@ -56,6 +56,24 @@ public sealed class CarriersTests : IDisposable
         Assert.Null(After(0, "down"));
     }
 
+    [Theory]
+    [InlineData("down", "down", "MK-NO-LINK")]
+    [InlineData("down", "up", null)]
+    public void Bridge_WithAGuestAndABondThatStaysUp_HasALinkOnlyThroughACard(string one, string other, string? code)
+    {
+        (string Name, string State, string Above)[] ports =
+            [("vnet0", "unknown", "eth0"), ("bond0", "up", "eth0"), ("lan1", one, "bond0"), ("lan2", other, "bond0")];
+        foreach (var (name, state, above) in ports)
+        {
+            _folder.Script($"{name}/operstate", state);
+            _folder.Script($"{above}/lower_{name}", "");
+        }
+
+        After(0, "up");
+
+        Assert.Equal(code, After(5, "up"));
+    }
+
     private string? After(int seconds, string state, string flags = "0x1003")
     {
         _time.Advance(TimeSpan.FromSeconds(seconds));

@@ -133,7 +133,7 @@ public sealed class ClusterToolsTests : IDisposable
     public async Task ValidateAll_OfAClone_GetsItsMetaAttributes()
     {
         await using var driver = await StartAsync(
-            "echo $OCF_RESKEY_CRM_meta_promotable $OCF_RESKEY_CRM_meta_master_max; exit 6");
+            "echo ocf-exit-reason:$OCF_RESKEY_CRM_meta_promotable $OCF_RESKEY_CRM_meta_master_max; exit 6");
 
         var answer = await driver.Resources.ValidateAsync(
             new ValidateRequest

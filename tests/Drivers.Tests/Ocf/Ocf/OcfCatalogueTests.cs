@@ -85,7 +85,7 @@ public sealed class OcfCatalogueTests : IDisposable
     [InlineData("echo nothing to see", "not XML")]
     [InlineData("echo '<resource-agent><parameters></resource-agent>'", "not well-formed")]
     [InlineData("echo '<?xml version=\"1.0\"?><other/>'", "expected resource-agent")]
-    [InlineData("echo broken >&2; exit 5", "broken")]
+    [InlineData("echo ocf-exit-reason:broken >&2; exit 5", "broken")]
     [InlineData("head -c 3000000 /dev/zero | tr '\\0' x", "not XML")]
     [InlineData(
         "echo '<!DOCTYPE r [<!ENTITY a \"b\">]><resource-agent name=\"x\"><shortdesc>&a;</shortdesc></resource-agent>'",

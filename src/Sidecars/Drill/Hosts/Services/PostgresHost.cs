@@ -23,7 +23,7 @@ internal static class PostgresHost
         var result = HostInspector.Run(Python, "python3", ["-BEs", Survey, database, .. arguments]);
         if (result.ExitCode != 0)
         {
-            throw new IOException($"{Survey} has failed: {result.LastLine}");
+            throw new IOException($"{Survey} has failed: {result.Output.Split('\n')[^1]}");
         }
 
         using var answer = JsonDocument.Parse(result.StandardOutput);
