@@ -4,6 +4,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Microkernel.Cli.Connection;
 using Microkernel.Cli.Failures;
+using Microkernel.Linux;
 
 namespace Microkernel.Cli.Bootstrap;
 
@@ -11,6 +12,9 @@ namespace Microkernel.Cli.Bootstrap;
 internal static class HostAddresses
 {
     private const string Expected = "a comma-separated list of HOST:PORT, such as 10.0.0.1:7400,10.0.1.1:7400";
+
+    /// <summary>A BMC's USB link gives each host the same address in it.</summary>
+    private static readonly IPNetwork LinkLocal = IPNetwork.Parse("169.254.0.0/16");
 
     /// <summary>Returns what was asked for, or this host's IPv4 addresses with the default port.</summary>
     /// <exception cref="CommandFailure">An address is malformed, or there is none.</exception>
@@ -48,9 +52,11 @@ internal static class HostAddresses
     [
         .. NetworkInterface.GetAllNetworkInterfaces()
             .Where(link => link.OperationalStatus == OperationalStatus.Up
-                && link.NetworkInterfaceType != NetworkInterfaceType.Loopback)
+                && link.NetworkInterfaceType != NetworkInterfaceType.Loopback
+                && !new Cables().IsForGuestsOnly(link.Name))
             .SelectMany(link => link.GetIPProperties().UnicastAddresses
-                .Where(unicast => unicast.Address.AddressFamily == AddressFamily.InterNetwork)
+                .Where(unicast => unicast.Address.AddressFamily == AddressFamily.InterNetwork
+                    && !LinkLocal.Contains(unicast.Address))
                 // Pacemaker's addresses, which move, follow the host's own in the same network.
                 .DistinctBy(unicast => new IPNetwork(unicast.Address, Corosync.Runs ? unicast.PrefixLength : 32)))
             .Select(unicast => new IPEndPoint(unicast.Address, ServerAddress.DefaultPort).ToString()).Distinct(),

@@ -3,8 +3,10 @@ using Grpc.Core;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Impacts;
 using Microkernel.Api.Planning;
+using Microkernel.Kernel.Heartbeat;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Threading;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;
 
@@ -36,7 +38,7 @@ internal sealed record Admitted(List<RequestOp> Writes, Plan? Plan = null, V1.As
 /// </summary>
 internal sealed class Admission(
     PlanQuery plans, NodeSurvey survey, IQuorum quorum, MemberDirectory members, StateWriter writer,
-    ClusterTracker tracker, ImpactSurvey impactSurvey, IHostChecks hosts)
+    ClusterTracker tracker, ImpactSurvey impactSurvey, IHostChecks hosts, PeerTable peers, KernelContext kernel)
 {
     /// <summary>Checks a change; returns its writes together with those that it calls for.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
@@ -72,7 +74,7 @@ internal sealed class Admission(
         var impacts = plan is null || acceptsOutages
             ? []
             : await ImpactsAsync(change, new(before, expected, plan, earlierPlan), ct);
-        var risks = Enforce(await ObjectionsAsync(change, impacts, ct), impacts, force);
+        var risks = Enforce(await ObjectionsAsync(change, plan, impacts, ct), impacts, force);
 
         // The wait for a node that does not answer is long enough for it to be declared lost.
         var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
@@ -111,21 +113,30 @@ internal sealed class Admission(
             : await impactSurvey.FindAsync(change, comparison, ct);
     }
 
-    private async Task<List<Objection>> ObjectionsAsync(Change change, List<V1.Impact> impacts, CancellationToken ct)
+    private async Task<List<Objection>> ObjectionsAsync(
+        Change change, Plan? plan, List<V1.Impact> impacts, CancellationToken ct)
     {
         var (before, after) = (change.Before, change.After);
         var majority = await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)]);
-        var addresses = await HostAddressRule.CheckAsync(change);
+        var addresses = await HostAddressRule.CheckAsync(change, hosts, ct);
         var patches = await PatchRule.CheckAsync(change, hosts, ct);
         var guests = await GuestRule.CheckAsync(change, hosts, ct);
+        var heard = RingRule.DeletesOne(before, after) ? await kernel.InvokeAsync(HeardRings) : [];
         Objection?[] all =
         [
             .. EmptyNodeRule.Check(before, after), CutOverRule.Check(before, after), .. ResumeRule.Check(before, after),
             .. NewCheckRule.Check(before, after), majority, .. addresses, .. ServiceRule.Check(before, after),
-            .. patches, .. guests, .. ImpactRule.Check(impacts),
+            .. patches, .. guests, RingRule.Check(before, after, heard), .. ImpactRule.Check(impacts),
+            .. DateRule.Check(before, after, plan, plans.TryPlanAt),
         ];
         return [.. all.OfType<Objection>().Distinct()];
     }
+
+    private List<string> HeardRings() =>
+    [
+        .. members.All.SelectMany(member => peers.Find(member.Name)?.Change.Rings ?? [])
+            .Where(ring => ring.Heard).Select(ring => ring.Ring),
+    ];
 
     /// <summary>Returns the risks that are accepted.</summary>
     private static List<string> Enforce(List<Objection> objections, List<V1.Impact> impacts, bool force)

@@ -18,7 +18,11 @@ internal sealed class NodeSurvey(
         ClusterSnapshot snapshot, bool withAddresses, CancellationToken ct)
     {
         var request = new CheckRequest { WithAddresses = withAddresses };
-        var own = new CheckResponse { HostAddresses = { withAddresses ? HostAddresses.Read() : [] } };
+        var own = new CheckResponse
+        {
+            HostAddresses = { withAddresses ? HostAddresses.Read() : [] },
+            AllAddresses = { withAddresses ? HostAddresses.All() : [] },
+        };
         var asked = members.All.Select(member => member.Name)
             .Where(node => node != self.Node && MayAnswer(snapshot, node)).ToList();
         var answers = await Task.WhenAll(asked.Select(node => AskAsync(node, request, ct)));

@@ -11,7 +11,7 @@ namespace Microkernel.Api.Admitting;
 internal static class ServiceRule
 {
     public static IEnumerable<Objection> Check(ClusterSnapshot before, ClusterSnapshot after) =>
-        AgainstSecondName(before, after).Concat(AgainstDeletion(before, after));
+        [.. AgainstSecondName(before, after), .. AgainstSecondAgent(before, after), .. AgainstDeletion(before, after)];
 
     /// <summary>Two resources for one service both find it running, and each may then be moved.</summary>
     private static IEnumerable<Objection> AgainstSecondName(ClusterSnapshot before, ClusterSnapshot after)
@@ -30,6 +30,18 @@ internal static class ServiceRule
 
         string EarlierName(string name) => before.Renamed.NameOf(after.Renamed.InstanceNameOf(name));
     }
+
+    private static IEnumerable<Objection> AgainstSecondAgent(ClusterSnapshot before, ClusterSnapshot after) =>
+        from pair in UnderTwoAgents(after).Except(UnderTwoAgents(before with { AgentTraits = after.AgentTraits }))
+        select new Objection(
+            $"{after.Renamed.NameOf(pair.Agent)} and {after.Renamed.NameOf(pair.Unit)} both run {pair.Service} with the "
+            + "same configuration, so it could run on two nodes. Keep one of them");
+
+    private static IEnumerable<(string Agent, string Unit, string Service)> UnderTwoAgents(ClusterSnapshot snapshot) =>
+        from agent in snapshot.OfKind(Kind.Resource)
+        from service in ServiceIdentity.PackagedAs(agent.Resource, snapshot.Agents)
+        join unit in snapshot.OfKind(Kind.Resource) on service equals ExclusiveUses.ServiceOf(unit.Resource.Agent)
+        select (agent.InstanceName(), unit.InstanceName(), service);
 
     private static IEnumerable<Objection> AgainstDeletion(ClusterSnapshot before, ClusterSnapshot after) =>
         from deleted in after.Deleted

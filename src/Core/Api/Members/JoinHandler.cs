@@ -64,7 +64,7 @@ internal sealed class JoinHandler(
         using var _ = certificate;
         var snapshot = tracker.Current;
         var changes = new List<RequestOp> { issued, ApiTables.Tokens.Delete(request.Token) };
-        changes.AddRange(Objects(snapshot, member));
+        changes.AddRange(Objects(snapshot, member, request.AddressesAreDetected));
         changes.AddRange(NewNode.Joins(snapshot, member.Name, time));
         changes.Add(MemberList.Write(members.All.Append(member)));
         var revision = await admission.CommitAsync(
@@ -161,17 +161,25 @@ internal sealed class JoinHandler(
         {
             throw CallErrors.Invalid($"addresses: {e.Message}");
         }
+
+        var unshared = member.Addresses.Except(members.All.SelectMany(other => other.Addresses)).ToList();
+        if (request.AddressesAreDetected && unshared.Count > 0)
+        {
+            member = member with { Addresses = unshared };
+        }
+
         var twin = members.All.FirstOrDefault(other =>
             other.Name == member.Name || other.Addresses.Intersect(member.Addresses).Any());
+        var shared = twin?.Name == member.Name ? null : twin?.Addresses.Intersect(member.Addresses).First();
         return twin is null
             ? member
             : throw new RpcException(new Status(StatusCode.AlreadyExists,
-                $"{twin.Name} belongs to the cluster with this name or address. "
+                $"{twin.Name} belongs to the cluster with {(shared is null ? "this name" : $"the address {shared}")}. "
                 + $"If its host was reinstalled, run this on a node: mkctl node replace {twin.Name}"));
     }
 
     /// <summary>The Node, with what manifests have said of it before it joined, and its place on the rings.</summary>
-    public IEnumerable<RequestOp> Objects(ClusterSnapshot snapshot, ClusterMember member)
+    public IEnumerable<RequestOp> Objects(ClusterSnapshot snapshot, ClusterMember member, bool areDetected = false)
     {
         var node = snapshot.Find(Object.SpecOneofCase.Node, member.Name)?.Clone() ?? new Object
         {
@@ -183,8 +191,9 @@ internal sealed class JoinHandler(
         node.Metadata.Generation++;
         node.Metadata.Revision = 0;
         yield return Tables.Objects.Put(ObjectCodec.Key(node), node);
+        var pairing = new RingPairing([.. HostAddresses.Networks()], areDetected);
         foreach (var ring in RingAddressAllocator.WithMember(
-            snapshot, members.All, member, options.RingPort, time.GetUtcNow()))
+            snapshot, members.All, member, pairing, options.RingPort, time.GetUtcNow()))
         {
             yield return Tables.Objects.Put(ObjectCodec.Key(ring), ring);
         }

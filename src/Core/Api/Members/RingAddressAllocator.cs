@@ -1,6 +1,4 @@
-using System.Net;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Api.Security;
 using Microkernel.Kernel.Configuration;
 using Microkernel.Kernel.State;
 using Microkernel.V1;
@@ -14,39 +12,16 @@ namespace Microkernel.Api.Members;
 internal static class RingAddressAllocator
 {
     /// <summary>
-    /// The rings with a new member on them: the ring that carries a known member's n-th address carries the new one's
-    /// n-th too. Where no ring is declared yet, one is for each place at which every member has an address.
+    /// The rings with a new member on them. Where none is declared yet, each network that all members share gets one.
     /// </summary>
     public static IReadOnlyList<Object> WithMember(
-        ClusterSnapshot snapshot, IReadOnlyList<ClusterMember> members, ClusterMember added, uint port,
-        DateTimeOffset now)
+        ClusterSnapshot snapshot, IReadOnlyList<ClusterMember> members, ClusterMember added, RingPairing pairing,
+        uint port, DateTimeOffset now)
     {
         var rings = snapshot.OfKind(Object.SpecOneofCase.Ring).ToList();
-        if (rings.Count == 0)
-        {
-            return Declare([.. members.Where(member => member.Name != added.Name), added], port, now);
-        }
-
-        var changed = new List<Object>();
-        for (var place = 0; place < added.Addresses.Count; place++)
-        {
-            if (HostAt(added, place) is not { } host)
-            {
-                continue;
-            }
-
-            var ring = rings.FirstOrDefault(candidate => members.Any(member => HostAt(member, place) is { } known &&
-                candidate.Ring.Addresses.Any(address => address.Node == member.Name && address.Address == known)));
-            if (ring is null || changed.Any(other => other.Metadata.Name == ring.Metadata.Name) ||
-                ring.Ring.Addresses.Any(address => address.Node == added.Name))
-            {
-                continue;
-            }
-
-            changed.Add(
-                Changed(ring, spec => spec.Addresses.Add(new RingAddress { Node = added.Name, Address = host })));
-        }
-        return changed;
+        return rings.Count == 0
+            ? Declare([.. members.Where(member => member.Name != added.Name), added], pairing, port, now)
+            : [.. Add(rings, members, added, pairing).Select(ring => Changed(ring, _ => { }))];
     }
 
     /// <summary>The rings without a member that goes.</summary>
@@ -61,29 +36,31 @@ internal static class RingAddressAllocator
                 }
             }))];
 
-    private static List<Object> Declare(IReadOnlyList<ClusterMember> members, uint port, DateTimeOffset now)
+    private static List<Object> Declare(
+        IReadOnlyList<ClusterMember> members, RingPairing pairing, uint port, DateTimeOffset now)
     {
-        var rings = new List<Object>();
-        var places = members.Min(member => member.Addresses.Count);
-        for (var place = 0; place < places; place++)
-        {
-            var hosts = members.Select(member => HostAt(member, place)).ToList();
-            if (hosts.Any(host => host is null) || hosts.Distinct().Count() < hosts.Count)
+        var ofFirst =
+            from host in RingPairing.HostsOf(members[0]).Index()
+            where host.Item is not null
+            select new Object
             {
-                continue;
-            }
-
-            var ring = new Object
-            {
-                Metadata = new ObjectMeta { Name = $"hb{place}", Generation = 1, Created = now.ToTimestamp() },
-                Ring = new RingSpec { Port = port },
+                Metadata = new() { Name = $"hb{host.Index}", Generation = 1, Created = now.ToTimestamp() },
+                Ring = new() { Port = port, Addresses = { AddressOf(members[0], host.Item) } },
             };
-            ring.Ring.Addresses.Add(members.Select((member, index) =>
-                new RingAddress { Node = member.Name, Address = hosts[index] }));
-            rings.Add(ring);
-        }
-        return rings;
+        return members.Skip(1).Aggregate(ofFirst.ToList(), (rings, member) => Add(rings, members, member, pairing));
     }
+
+    /// <summary>Returns copies of the rings on which a member gets an address.</summary>
+    private static List<Object> Add(
+        List<Object> rings, IReadOnlyList<ClusterMember> members, ClusterMember added, RingPairing pairing) =>
+    [
+        .. from pair in rings.Zip(pairing.Pair([.. rings.Select(ring => ring.Ring)], members, added))
+           where pair.Second is not null
+           select new Object(pair.First) { Ring = { Addresses = { AddressOf(added, pair.Second) } } },
+    ];
+
+    private static RingAddress AddressOf(ClusterMember member, string host) =>
+        new() { Node = member.Name, Address = host };
 
     private static Object Changed(Object ring, Action<RingSpec> change)
     {
@@ -93,9 +70,4 @@ internal static class RingAddressAllocator
         changed.Metadata.Revision = 0;
         return changed;
     }
-
-    /// <summary>Rings take addresses, not names.</summary>
-    private static string? HostAt(ClusterMember member, int place) =>
-        member.Addresses.Skip(place).Take(1).Select(address => PeerDialer.Split(address).Host)
-            .FirstOrDefault(host => IPAddress.TryParse(host, out var address) && !IPAddress.IsLoopback(address));
 }

@@ -143,7 +143,7 @@ internal sealed class ObjectWriter(
 
         changed.ForEach(one => FixedFields.Check(snapshot.Find(one.SpecCase, one.Name()), one, planned.Agents));
         changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
-        response.FieldWarnings.Add(WarningsOf(snapshot, planned));
+        response.FieldWarnings.Add(FileChanges.Check(snapshot, planned));
         var found = await agents.CheckAsync(snapshot, changed, request.Strict, request.Force, ct);
         await RefuseAsync(found, snapshot, changes, ct);
         response.FieldWarnings.Add(found.Warnings);
@@ -213,7 +213,7 @@ internal sealed class ObjectWriter(
         }
 
         var heirs = InheritedHolds.PassOn(snapshot, after, []);
-        var warnings = WarningsOf(snapshot, snapshot with { Objects = after.ToImmutable() })
+        var warnings = FileChanges.Check(snapshot, snapshot with { Objects = after.ToImmutable() })
             .Concat(heirs.Select(InheritedHolds.WarningOf))
             .Select(FieldWarnings.Sentence)
             .Concat(Warnings.Find([.. after.Values], snapshot.Agents))
@@ -266,12 +266,6 @@ internal sealed class ObjectWriter(
         }
         return revision;
     }
-
-    private static IEnumerable<FieldWarning> WarningsOf(ClusterSnapshot before, ClusterSnapshot after) =>
-        FileChanges.Check(before, after).Concat(
-            before.OfKind(Object.SpecOneofCase.Ring).Any() && !after.OfKind(Object.SpecOneofCase.Ring).Any()
-                ? [FieldWarnings.General("no Ring is left: without heartbeats the loss of a node is noticed late")]
-                : []);
 
     private static RequestOp Put(Object next) => Tables.Objects.Put(ObjectCodec.Key(next), next);
 

@@ -58,11 +58,15 @@ internal sealed class PlanQuery(
     public Plan? TryPlanOnceProbed(ClusterSnapshot supposed) =>
         TryPlan(supposed, node => ActiveState.On(supposed, node.Name).Any() ? OnceJoined(node) : node);
 
-    private Plan? TryPlan(ClusterSnapshot supposed, Func<NodeObservation, NodeObservation>? suppose)
+    /// <summary>The plan at a later time, with all nodes probed; null where the planner fails.</summary>
+    public Plan? TryPlanAt(ClusterSnapshot supposed, DateTimeOffset at) => TryPlan(supposed, OnceJoined, at);
+
+    private Plan? TryPlan(
+        ClusterSnapshot supposed, Func<NodeObservation, NodeObservation>? suppose, DateTimeOffset? at = null)
     {
         try
         {
-            return PlanOf(supposed, suppose).Plan;
+            return PlanOf(supposed, suppose, at).Plan;
         }
         catch (RpcException)
         {
@@ -95,13 +99,13 @@ internal sealed class PlanQuery(
         node.Condition == NodeCondition.Joining ? node with { Condition = NodeCondition.Online } : node;
 
     private (SchedulerInput Input, Plan Plan) PlanOf(
-        ClusterSnapshot snapshot, Func<NodeObservation, NodeObservation>? suppose)
+        ClusterSnapshot snapshot, Func<NodeObservation, NodeObservation>? suppose, DateTimeOffset? at = null)
     {
         try
         {
             Interlocked.Increment(ref _made);
             var input = new SchedulerInputs().Build(
-                AsAlone(snapshot), quorum.HasQuorum, publisher.UnderWayKeys, time.GetUtcNow());
+                AsAlone(snapshot), quorum.HasQuorum, publisher.UnderWayKeys, at ?? time.GetUtcNow());
             input = input with
             {
                 Holds = publisher.Holds,

@@ -48,6 +48,11 @@ internal static partial class Wording
             $"The heartbeats of {node}: {reason}",
             $"Correct that fault. {redundancy}".TrimEnd());
 
+    public static Problem NoRing(string cluster) =>
+        ProblemKind.Heartbeat.About("Cluster", cluster,
+            $"No heartbeat ring is declared, so a lost node is noticed late.",
+            "Declare a Ring with an address of each node: mkctl explain ring");
+
     public static Problem LargeFrames(string? ring, string node, string peer, string address) =>
         ProblemKind.LargeFrames.About(ring is null ? "Node" : "Ring", ring ?? peer,
             $"{(ring is null ? "A network" : "Ring " + ring)} drops large frames: only small ones get from {node} "

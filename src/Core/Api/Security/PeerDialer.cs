@@ -45,7 +45,8 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
         // It does not grow by itself in a daemon.
         handler.InitialHttp2StreamWindowSize = 1 << 20;
         handler.ConnectCallback = async (context, ct) => await SecureAsync(
-            await OpenAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, ct), context.DnsEndPoint.Host, ct);
+            await OpenAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, ct), context.DnsEndPoint.Host,
+            isSelf: false, ct);
     }
 
     /// <summary>Connects to the first address of a member that answers.</summary>
@@ -63,7 +64,7 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
                 var stream = await OpenAsync(host, port, deadline.Token);
                 LimitAcknowledgements(stream.Socket);
                 timeout.CancelAfter(HandshakeTimeout);
-                return await SecureAsync(stream, host, deadline.Token);
+                return await SecureAsync(stream, host, isSelf: member.Name == tls?.OwnName, deadline.Token);
             }
             catch (Exception e) when (e is SocketException or IOException or AuthenticationException ||
                 (e is OperationCanceledException && !ct.IsCancellationRequested))
@@ -114,8 +115,21 @@ internal sealed class PeerDialer(TlsOptionsFactory? tls, TimeProvider time)
         return (address[..colon].Trim('[', ']'), ushort.Parse(address[(colon + 1)..], CultureInfo.InvariantCulture));
     }
 
-    private async Task<Stream> SecureAsync(Stream stream, string host, CancellationToken ct) =>
-        tls is null ? stream : await tls.DialAsync(stream, host, ct);
+    private async Task<Stream> SecureAsync(Stream stream, string host, bool isSelf, CancellationToken ct)
+    {
+        if (tls is null)
+        {
+            return stream;
+        }
+
+        var secured = await tls.DialAsync(stream, host, ct);
+        if (!isSelf)
+        {
+            tls.RefuseSelf(secured);
+        }
+
+        return secured;
+    }
 
     private static void LimitAcknowledgements(Socket socket) => socket.SetRawSocketOption(
         (int)ProtocolType.Tcp, TcpUserTimeout, BitConverter.GetBytes((int)AcknowledgeTimeout.TotalMilliseconds));

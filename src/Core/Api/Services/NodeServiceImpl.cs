@@ -27,6 +27,7 @@ internal sealed class NodeServiceImpl(
             Revision = tracker.Current.Revision,
             Obstacle = quorum.IsStalled ? "waits for its disk" : quorum.HasQuorum ? "" : "has no quorum",
             HostAddresses = { request.WithAddresses ? HostAddresses.Read() : [] },
+            AllAddresses = { request.WithAddresses ? HostAddresses.All() : [] },
         };
         if (peers.Find(request.Peer)?.Change is { State: not PeerState.Unspecified } peer)
         {

@@ -22,6 +22,11 @@ internal static class HeartbeatProblems
             problems.Add(Wording.Forming(ClusterFormation.Missing(snapshot)));
         }
 
+        if (status.Rings.Count == 0 && status.Nodes.Count > 1)
+        {
+            problems.Add(Wording.NoRing(status.Cluster));
+        }
+
         AddKeys(problems, snapshot);
         AddLeadersRingFaults(problems, snapshot, status);
         foreach (var (node, report) in OnlineNodes.Reports(snapshot))

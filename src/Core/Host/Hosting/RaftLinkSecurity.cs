@@ -15,6 +15,7 @@ internal sealed class RaftLinkSecurity(TlsOptionsFactory tls, Func<ulong, string
     private SecuredLink Secure(Stream connection, string? host)
     {
         var (stream, peer) = tls.SecureBetweenNodes(connection, host);
+        tls.RefuseSelf(stream);
 
         // A member keeps its name, so that is looked up once.
         ulong? named = null;

@@ -32,6 +32,15 @@ public static partial class ServiceIdentity
         ];
     }
 
+    /// <summary>Returns the units or init scripts that would run the same daemon as a resource's agent.</summary>
+    public static IEnumerable<string> PackagedAs(ResourceSpec resource, AgentTraitsTable agents)
+    {
+        var traits = agents.Of(resource.Agent);
+        var isSecondInstance = resource.Parameters.GetValueOrDefault(traits.ConfigurationParameter) is { } path
+            && !traits.PackagedConfigurations.Contains(Detours().Replace(path, ""));
+        return isSecondInstance ? [] : traits.PackagedServices;
+    }
+
     /// <summary>What a path means the same without. /var/run is a link to /run.</summary>
     [GeneratedRegex(@"^/var(?=/run/)|/\.?(?=/|\z)")]
     private static partial Regex Detours();

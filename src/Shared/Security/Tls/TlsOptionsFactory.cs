@@ -104,6 +104,20 @@ public sealed class TlsOptionsFactory(
         return (stream, peer!);
     }
 
+    /// <summary>Gets the name in the own certificate.</summary>
+    public string? OwnName => identity.Certificate is { } own ? PeerIdentity.Of(own)?.Name : null;
+
+    /// <summary>Closes a connection that has reached this very node, by an address that its peer has too.</summary>
+    /// <exception cref="AuthenticationException">It has.</exception>
+    public void RefuseSelf(SslStream stream)
+    {
+        if (stream?.RemoteCertificate is X509Certificate2 shown && PeerIdentity.Of(shown)?.Name == OwnName)
+        {
+            stream.Dispose();
+            throw new AuthenticationException("the peer's address is an address of this node too");
+        }
+    }
+
     /// <summary>Ends connections that this program made to peers that are no longer trusted.</summary>
     public void EndDistrusted(IReadOnlySet<string> revoked, DateTimeOffset now) =>
         _dialled.End(peer => revoked.Contains(peer.Serial) || identity.HasExpired(peer, now));

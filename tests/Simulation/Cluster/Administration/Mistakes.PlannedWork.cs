@@ -295,14 +295,17 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(3, Hazards.Administration)]
-    public static void Deletion_OfTheLastRingOrFencingLevel_Warns(Script script)
+    public static void Deletion_OfTheLastRingIsRefused_AndOfAFencingLevelWarns(Script script)
     {
         var site = new Mistakes(script);
-        foreach (var (kind, name) in new[] { ("Ring", "ring"), ("FencingLevel", "n1") })
+
+        Expect(IsRefused(() => Delete("Ring", "ring")));
+        Expect(Delete("FencingLevel", "n1").Warnings.Count == 1);
+
+        DeleteResponse Delete(string kind, string name)
         {
             var request = new DeleteRequest { Objects = { new ObjectReference { Kind = kind, Name = name } } };
-            var answer = script.Ask(site.First, core => core.Create<ObjectServiceImpl>().Delete(request, Script.Call));
-            Expect(answer.Warnings.Count == 1);
+            return script.Ask(site.First, core => core.Create<ObjectServiceImpl>().Delete(request, Script.Call));
         }
     }
 

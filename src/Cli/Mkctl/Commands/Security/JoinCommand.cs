@@ -55,6 +55,7 @@ internal sealed class JoinCommand : ClusterCommand
             Secret = token.Secret,
             Node = _node.Name(session),
             Addresses = { _node.Addresses(session) },
+            AddressesAreDetected = _node.DetectsAddresses(session),
             Witness = _node.IsWitness(session),
             CertificateRequest = ByteString.CopyFrom(key.Request),
         };

@@ -88,6 +88,8 @@ internal sealed class NodeOptions
     /// <summary>Returns where it is reached.</summary>
     public IReadOnlyList<string> Addresses(CommandSession session) => HostAddresses.Of(session.Value(_address));
 
+    public bool DetectsAddresses(CommandSession session) => session.Value(_address) is null;
+
     /// <summary>Returns where its files go.</summary>
     public NodeSetup Setup(CommandSession session) => new(
         Path.GetFullPath(session.Value(_configuration)!), new PkiDirectory(Path.GetFullPath(session.Value(_pki)!)));
