@@ -46,8 +46,8 @@ internal static class AgentAdvice
             + "controller, and refuses such a device until you have named the system. It cannot ask with a "
             + "password_script.",
         "fence:fence_vmware_rest" =>
-            "It switches the first machine with the given name, which may be a replica in another folder. The cluster "
-            + "cannot detect this. Give each node a name that is unique in the vCenter, or let the account see only "
+            "It switches the first machine with the given name, which may be a replica in another folder. Only a test "
+            + "reveals one that runs. Give each node a name that is unique in the vCenter, or let the account see only "
             + "the nodes.",
         _ => null,
     };

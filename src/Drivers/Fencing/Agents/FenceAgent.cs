@@ -152,6 +152,25 @@ internal sealed class FenceAgent(
             return off.Succeeded ? Plain(off, traits.Off) with { Reason = why } : Plain(off, traits.Off);
         }
 
+        if (traits.CallsSuspendedOff && !off.SawItGoOff)
+        {
+            // The agent has left a suspended machine as it is. It is not fenced yet, so it may run for a moment.
+            var on = off.Succeeded ? await attempt.RunAsync("on", deadline) : null;
+            off = on is { Succeeded: true } ? await attempt.RunAsync(traits.Off, deadline) : off;
+            if (on is { Succeeded: false })
+            {
+                return Plain(on, "on") with
+                {
+                    Reason = $"{name} says off, as it does for a suspended machine, and {on.Reason("on")}",
+                };
+            }
+
+            if (!off.Succeeded)
+            {
+                return Plain(off, traits.Off);
+            }
+        }
+
         while (true)
         {
             var status = await AskStatusAsync(attempt, timeout, deadline);

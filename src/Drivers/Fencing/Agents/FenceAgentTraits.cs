@@ -27,6 +27,9 @@ internal static class FenceAgentTraits
     private const string WithoutProof =
         "null dummy manual ack_manual disable none sbd crosslink watchdog legacy aws_vpc_net";
 
+    /// <summary>Agents that report "off" for every state but "running".</summary>
+    private const string WithSuspension = "amt ibmz lpar skalar virsh vmware_rest vmware_soap vmware_vcloud";
+
     /// <summary>STONITH plugins that serve one host's controller, whichever node they are given.</summary>
     private static readonly (string Agent, string Parameter)[] ControllerPlugins =
     [
@@ -61,6 +64,7 @@ internal static class FenceAgentTraits
         Programs("heuristics_ping heuristics_*", traits => traits.HasNoTarget = true);
         Programs("scsi mpath", traits => traits.NeedsUnfencing = true);
         Programs("brocade cisco_mds compute ifmib sanbox2", traits => traits.OnlyIsolates = true);
+        Programs(WithSuspension, traits => traits.CallsSuspendedOff = true);
         Programs("kdump", traits => traits.FailsWithHost = true);
         Programs("legacy", traits => traits.PluginParameter = "plugin");
         // The agents of Dell's controllers also serve its blade enclosures, whose slots are plugs.

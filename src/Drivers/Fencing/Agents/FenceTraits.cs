@@ -43,6 +43,9 @@ internal sealed class FenceTraits(string program, Agent description)
     /// <inheritdoc cref="KnownAgents.ReadsUnknownAsOff"/>
     public bool ReadsUnknownAsOff => KnownAgents.ReadsUnknownAsOff(program);
 
+    /// <inheritdoc cref="AgentTraits.CallsSuspendedOff"/>
+    public bool CallsSuspendedOff => description.Traits?.CallsSuspendedOff == true;
+
     /// <inheritdoc cref="KnownAgents.FailsWhileStopping"/>
     public bool FailsWhileStopping => KnownAgents.FailsWhileStopping(program);
 
