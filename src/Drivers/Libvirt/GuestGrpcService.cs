@@ -75,8 +75,9 @@ internal sealed class GuestGrpcService(
                 throw new ResourceActionException($"{request.Guest} does not run on this host");
             }
 
-            var display = await hypervisor.VirshAsync(context.CancellationToken, "domdisplay", request.Guest);
-            return new OpenScreenResponse { Connection = await _screens.OpenAsync(display, context.CancellationToken) };
+            var ct = context.CancellationToken;
+            return await _screens.OpenAsync(
+                await hypervisor.VirshAsync(ct, "domdisplay", "--include-password", request.Guest), ct);
         });
 
     public override Task ReadScreen(

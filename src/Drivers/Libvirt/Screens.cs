@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using Grpc.Core;
+using Microkernel.V1;
 
 namespace Microkernel.Drivers.Libvirt;
 
@@ -18,17 +19,17 @@ internal sealed class Screens
 
     private static RpcException Closed => new(new(StatusCode.NotFound, "the connection to the screen is closed"));
 
-    /// <summary>Connects to what "virsh domdisplay" has named, and returns the connection's id.</summary>
-    public async Task<string> OpenAsync(string display, CancellationToken ended)
+    /// <summary>Connects to what "virsh domdisplay" has named.</summary>
+    public async Task<OpenScreenResponse> OpenAsync(string display, CancellationToken ended)
     {
-        EndPoint server = display.Split("://", 2) is ["vnc+unix", var path]
-            ? new UnixDomainSocketEndPoint(path)
-            : new IPEndPoint(IPAddress.Loopback, FirstVncPort + new Uri(display).Port);
+        var (server, password) = display.Split("://", 2) is ["vnc+unix", var path]
+            ? ((EndPoint)new UnixDomainSocketEndPoint(path), "")
+            : (new IPEndPoint(IPAddress.Loopback, FirstVncPort + new Uri(display).Port), new Uri(display).UserInfo);
         var id = RandomNumberGenerator.GetHexString(32);
         var socket = _open[id] = _unread[id] = new(server.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
         _ = CloseIfUnreadAsync(id);
         await socket.ConnectAsync(server, ended);
-        return id;
+        return new OpenScreenResponse { Connection = id, Password = password.TrimStart(':') };
     }
 
     /// <summary>Passes on what the server sends until either side ends, and then closes the connection.</summary>

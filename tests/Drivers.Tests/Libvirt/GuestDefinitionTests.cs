@@ -74,6 +74,18 @@ public sealed class GuestDefinitionTests
         Assert.Equal(12, xml.Descendants("target").Select(one => one.Attribute("dev")!.Value[^1]).Distinct().Count());
     }
 
+    [Fact]
+    public void XenGuest_WithACd_HasANewPasswordForItsScreenAtEachStart()
+    {
+        var guest = Guest("volumes", "a");
+
+        var passwords = Enumerable.Range(0, 2).Select(_ => XElement
+            .Parse(DomainXml.ForXen(guest, new GuestFiles("/run/guests"), hasIso: true))
+            .Descendants("graphics").Single().Attribute("passwd")?.Value);
+
+        Assert.Distinct(passwords);
+    }
+
     [Theory]
     [InlineData("-b----", false, false)]
     [InlineData("---sr-", false, false)]

@@ -10,6 +10,7 @@ export class ScreenChannel {
   onmessage: ((event: { data: ArrayBuffer }) => void) | null = null;
   onclose: ((event: { code: number }) => void) | null = null;
   onerror: (() => void) | null = null;
+  password = "";
 
   private readonly ended = new AbortController();
   private address = { node: "", connection: "" };
@@ -20,7 +21,9 @@ export class ScreenChannel {
   async run(node: string, guest: string): Promise<string> {
     const options = { ...patient, signal: this.ended.signal };
     try {
-      this.address = { node, connection: (await guests.openScreen({ node, guest }, options)).connection };
+      const { connection, password } = await guests.openScreen({ node, guest }, options);
+      this.address = { node, connection };
+      this.password = password;
       this.readyState = "open";
       this.onopen?.();
       for await (const { data } of guests.readScreen(this.address, options)) this.onmessage?.({ data: data.slice().buffer });

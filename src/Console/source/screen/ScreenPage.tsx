@@ -23,6 +23,7 @@ export function ScreenPage({ name }: { name: string }) {
       const opened = new Viewer(frame.current, channel);
       opened.scaleViewport = true;
       opened.addEventListener("connect", () => setViewer(opened));
+      opened.addEventListener("credentialsrequired", () => opened.sendCredentials({ password: channel.password }));
       const reason = await channel.run(node, name);
       if (isShown) setEnding(reason);
     });

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using static System.Security.SecurityElement;
 
 namespace Microkernel.Drivers.Libvirt.Domains;
@@ -7,6 +8,7 @@ namespace Microkernel.Drivers.Libvirt.Domains;
 internal static class DomainXml
 {
     private const int FirstCardSlot = 8, FirstDiskSlot = 18, SeedSlot = 30;
+    private const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 
     /// <summary>A guest that its watchdog ends is restarted by the cluster, which counts and reports that.</summary>
     private const string ProfileDevices = """
@@ -98,11 +100,12 @@ internal static class DomainXml
         """;
 
     /// <summary>Xen cannot put a screen on a Unix socket, and every user of the host can reach a port.</summary>
+    /// <remarks>VNC takes eight characters of a password.</remarks>
     private static string XenInstallationDevices(string iso) => $"""
         <disk type="file" device="cdrom">
           <driver name="qemu" type="raw"/><source file="{Escape(iso)}"/><target dev="hdd" bus="ide"/>
         </disk>
-        <graphics type="vnc" autoport="yes" listen="127.0.0.1"/>
+        <graphics type="vnc" autoport="yes" listen="127.0.0.1" passwd="{RandomNumberGenerator.GetString(Letters, 8)}"/>
         """;
 
     private static string XenCard(GuestSpec guest, string bridge, int index) => $"""
