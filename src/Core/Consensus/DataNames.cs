@@ -9,6 +9,9 @@ public static class DataNames
         SelfFencing = "self-fencing", DriverVersions = "driver-versions", MarksQuorum = "marks-quorum",
         NetworkCards = "network-cards";
 
+    /// <summary>The beginning of a name there that ends with the node's.</summary>
+    public const string EtcdStamp = "etcd-stamp-";
+
     /// <summary>The beginnings of the names that a restore makes there.</summary>
     public const string RestoreDraft = "draft", StateBeforeRestore = "state";
 

@@ -87,7 +87,7 @@ public sealed class EtcdStoreTests : ClusterTest
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Etcd_Restored_ServiceStaysWhereItHasMovedSince(bool isCleanedByHand)
+    public async Task Etcd_Restored_ServiceStaysWhereItHasMovedSince(bool hasOtherClients)
     {
         await using var running = await StartClusterAsync(ClusterStore.Etcd);
         var nodes = running.Nodes.Values;
@@ -97,6 +97,7 @@ public sealed class EtcdStoreTests : ClusterTest
         string server = await running.WebServerAsync(running.Passive);
         await using var watch = await ServiceWatch.StartAsync(running.Lab[running.Active], Scenario.Url);
 
+        var revision = (await running.StatusAsync(running.Active)).Revision;
         await Task.WhenAll(nodes.Select(node => node.Core.StopAsync(Cancellation)));
         await Task.WhenAll(nodes.Select(node => new HostService(node.Host, "etcd").StopAsync(Cancellation)));
         foreach (var node in nodes)
@@ -111,9 +112,11 @@ public sealed class EtcdStoreTests : ClusterTest
         }
 
         await EtcdctlAsync(running.Observer.Host, "until etcdctl endpoint health; do sleep 0.2; done");
-        if (isCleanedByHand)
+        if (hasOtherClients)
         {
-            await EtcdctlAsync(running.Observer.Host, string.Join('\n', new GuidePage("repair.md").Block("etcdctl")));
+            await EtcdctlAsync(running.Observer.Host, $"""
+                until [ "$(etcdctl put other x -w fields | sed -n 's/"Revision" : //p')" -gt {revision + 100} ]; do :; done
+                """);
         }
 
         await Task.WhenAll(nodes.Select(node => node.Core.StartAsync(Cancellation)));

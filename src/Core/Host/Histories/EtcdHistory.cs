@@ -13,7 +13,7 @@ namespace Microkernel.Core.Histories;
 /// Notices that an external etcd was restored, and begins a new history in it (ADR 0044). A file has the highest
 /// revision that this node has seen, and then the name of each history that it has seen, the present one last.
 /// </summary>
-internal sealed class EtcdHistory(IKeyValueStore store, string dataDirectory, TimeProvider time)
+internal sealed class EtcdHistory(IKeyValueStore store, EtcdStamp stamp, string dataDirectory, TimeProvider time)
 {
     /// <summary>Stands for the revision once etcd is known to be behind, so that it cannot catch up.</summary>
     private const long Unreachable = long.MaxValue;
@@ -62,7 +62,8 @@ internal sealed class EtcdHistory(IKeyValueStore store, string dataDirectory, Ti
         {
             try
             {
-                Compare(await ReadAsync(ct));
+                var found = await ReadAsync(ct);
+                Compare(found, hasStamp: await stamp.TryRaiseAsync(isNewHistory: !_names.Contains(found.Name), ct));
                 _checked.TrySetResult();
             }
             catch (RpcException)
@@ -73,10 +74,10 @@ internal sealed class EtcdHistory(IKeyValueStore store, string dataDirectory, Ti
         while (await timer.WaitForNextTickAsync(ct));
     }
 
-    private void Compare(Position found)
+    private void Compare(Position found, bool hasStamp)
     {
         var isNew = !_names.Contains(found.Name);
-        var isBehind = !isNew && (found.Name != _names[^1] || found.Revision < _revision);
+        var isBehind = !isNew && (found.Name != _names[^1] || found.Revision < _revision || !hasStamp);
         if (isNew || isBehind || found.Revision > _revision)
         {
             _names = [.. _names.Union([found.Name])];

@@ -28,6 +28,7 @@ internal sealed class ExternalCoreStore : CoreStore
     private readonly EtcdHousekeeping _housekeeping;
     private readonly string _cluster;
     private readonly int _endpoints;
+    private readonly EtcdStamp _stamp;
     private readonly EtcdHistory _history;
     private readonly CancellationTokenSource _watching = new();
     private Task _completion = Task.CompletedTask;
@@ -38,7 +39,8 @@ internal sealed class ExternalCoreStore : CoreStore
         external.QuotaBytes = options.StoreQuota;
         (_cluster, _endpoints) = (options.Cluster, external.Endpoints.Count);
         _store = new EtcdKeyValueStore(external, time);
-        _history = new EtcdHistory(_store, options.DataDirectory, time);
+        _stamp = new EtcdStamp(_store, options.DataDirectory, options.Node);
+        _history = new EtcdHistory(_store, _stamp, options.DataDirectory, time);
         var standing = new LeaderElectionOptions
         {
             Key = ElectionKey,
@@ -74,6 +76,8 @@ internal sealed class ExternalCoreStore : CoreStore
 
     public override void Map(WebApplication app)
     {
+        var tracker = app.Services.GetRequiredService<ClusterTracker>();
+        _stamp.LastChange = () => tracker.Current.ContentRevision;
     }
 
     public override async ValueTask DisposeAsync()
