@@ -140,8 +140,7 @@ internal sealed class ImportCommand : ClusterCommand
     {
         // An object is replaced whole: a Node would lose its standby, and the Cluster its maintenance.
         var declared = await DeclaredObjects.ListAsync(session, null, cancellation);
-        var imported = result.Objects.Select(o => o.Title()).ToHashSet();
-        var runsOthers = declared.Any(o => o.Resource is not null && !imported.Contains(o.Title()));
+        var runsOthers = InitialObjects.IsInUse(declared, result.Objects);
         var kept = result.Objects.Where(o => o.Node is { } node
             ? declared.Any(d => d.Title() == o.Title())
                 && (result.IsPartOfACluster ? node.Equals(new V1.NodeSpec()) : runsOthers)
@@ -151,7 +150,8 @@ internal sealed class ImportCommand : ClusterCommand
             session.Remark(
                 $"note: this adds to a cluster, so it does not change {string.Join(", ", kept.Select(o => o.Title()))}."
                     + " Your cluster's default timeouts and stickiness count for the new resources, not the files'."
-                    + " To replace these too, import into a file and apply that.",
+                    + " To replace these too, import into a file, remove their annotation"
+                    + $" {InitialObjects.Annotation}, and apply that.",
                 Tone.Warning);
         }
 
@@ -192,16 +192,18 @@ internal sealed class ImportCommand : ClusterCommand
     {
         var hidden = !session.Value(_withSecrets)
             && result.Objects.Any(o => o.SpecCase == V1.Object.SpecOneofCase.Secret);
-        var manifests = hidden
-            ? [.. result.Manifests.Select(WithoutValues)]
-            : result.Manifests;
+        var manifests = result.Manifests.Select(one => hidden ? WithoutValues(one) : one)
+            .Select(one => one.Object is { Cluster: null, Node: null }
+                ? one
+                : one with { Object = InitialObjects.Mark(one.Object) })
+            .ToList();
         switch (session.Format)
         {
             case OutputFormat.Json:
                 session.Out.Write(Tables.ManifestList.ToJson(manifests.Select(m => m.Object)));
                 break;
             case OutputFormat.Name:
-                manifests.ToList().ForEach(m => session.Out.WriteLine(m.Object.Title()));
+                manifests.ForEach(m => session.Out.WriteLine(m.Object.Title()));
                 break;
             default:
                 session.Out.Write(ManifestWriter.ToYaml(manifests));

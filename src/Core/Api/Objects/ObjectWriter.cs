@@ -94,7 +94,7 @@ internal sealed class ObjectWriter(
         var changes = new List<RequestOp>();
         var after = snapshot.Objects.ToBuilder();
         var changed = new List<Object>();
-        foreach (var wanted in request.Objects)
+        foreach (var wanted in ObjectMerger.WithoutInitial(snapshot, request.Objects, response.FieldWarnings))
         {
             var (next, change) = new ObjectMerger(vault, time).Merge(snapshot, wanted, response.FieldWarnings);
             response.Results.Add(new ApplyResult

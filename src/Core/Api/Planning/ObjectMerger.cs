@@ -11,6 +11,28 @@ namespace Microkernel.Api.Planning;
 /// <summary>Makes of an object in a request the one that is stored, for an apply and for its previews alike.</summary>
 internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
 {
+    /// <summary>Puts the stored object in the place of each of the <see cref="InitialObjects"/> that it keeps.</summary>
+    public static IEnumerable<Object> WithoutInitial(
+        ClusterSnapshot snapshot, IList<Object> manifests, ICollection<FieldWarning>? warnings = null)
+    {
+        var isInUse = manifests.Any(InitialObjects.IsMarked)
+            && InitialObjects.IsInUse(snapshot.Objects.Values, manifests);
+        foreach (var wanted in manifests)
+        {
+            // A core of 0.4.0 stores the mark, which every edit of that object then has.
+            if (isInUse && InitialObjects.IsMarked(wanted)
+                && snapshot.Find(wanted.SpecCase, wanted.Name()) is { } kept && !InitialObjects.IsMarked(kept))
+            {
+                warnings?.Add(kept.Warning("it stays as it is, because the cluster has other resources. To replace it, "
+                    + $"remove the annotation {InitialObjects.Annotation}"));
+                yield return kept;
+                continue;
+            }
+
+            yield return wanted;
+        }
+    }
+
     public (Object Next, ApplyResult.Types.Change Change) Merge(
         ClusterSnapshot snapshot, Object wanted, ICollection<FieldWarning>? warnings = null)
     {
@@ -21,6 +43,7 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
 
         var next = InstanceNameChanges.Keep(snapshot, wanted).Clone();
         next.Metadata ??= new ObjectMeta();
+        next.Metadata.Annotations.Remove(InitialObjects.Annotation);
         var isCreateOnly = next.Metadata.Revision == Defaults.CreateOnlyRevision;
         next.Metadata.Revision = isCreateOnly ? 0 : next.Metadata.Revision;
         var before = snapshot.Find(wanted.SpecCase, wanted.Name());

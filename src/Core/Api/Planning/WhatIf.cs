@@ -19,7 +19,7 @@ internal static class WhatIf
         var objects = snapshot.Objects;
         var members = snapshot.Members;
         var moves = snapshot.Moves;
-        foreach (var declared in request.Objects)
+        foreach (var declared in ObjectMerger.WithoutInitial(snapshot, request.Objects))
         {
             // A preview overwrites nothing, so it does not matter who has changed the object since it was read.
             var wanted = declared.Clone();
