@@ -29,10 +29,10 @@ internal sealed class OcfHostCheck(BootCheck boot, FailureWatch watch, TimeProvi
         }
 
         var obstacle = look.Link is null ? null : _carriers.Against(look.Link);
-        var problem = obstacle is { Code: Carriers.Unreachable }
-            && (address.IsPresent || watch.AwaitsLink(resource.Name))
+        var problem = watch.AwaitsLink(resource.Name) || (obstacle is { Code: Carriers.Unreachable } && address.IsPresent)
             ? new ResourceProblem(
-                obstacle.Code, $"Clients cannot reach {address.Ip}, because {obstacle.Reason}.",
+                Carriers.Unreachable,
+                $"Clients cannot reach {address.Ip}, because {obstacle?.Reason ?? "it has gone with its link"}.",
                 $"Check the cable and the switch. To see why it does not move: mkctl why {resource.Name}")
             {
                 IsCritical = true,

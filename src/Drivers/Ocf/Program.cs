@@ -66,6 +66,8 @@ public static class Program
         builder.AddResources(setup => new ServiceAgentClass(Scripts(setup), Units(setup)));
         builder.CheckHost(setup =>
             new OcfHostCheck(new(new UnitFiles(setup.Value(systemdDirectory))), Watch(setup), setup.Time));
+        builder.CheckConflicts(setup =>
+            new OcfConflictCheck(new(new UnitFiles(setup.Value(systemdDirectory))), new(), setup.Time));
         builder.AddOption(filesDirectory).AddService(
             Capability.Files,
             setup => new FileGrpcService(setup, new FileRecords(setup.Value(filesDirectory), setup.Time)));

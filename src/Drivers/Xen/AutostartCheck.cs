@@ -3,13 +3,22 @@ using Microkernel.Driver;
 namespace Microkernel.Drivers.Xen;
 
 /// <summary>Finds the guests that xendomains starts when this host boots.</summary>
-internal sealed class AutostartCheck(IDriverSession session) : IHostCheck
+internal sealed class AutostartCheck(IDriverSession session) : IHostCheck, IConflictCheck
 {
     public TimeSpan Interval => TimeSpan.FromSeconds(10);
 
-    public ValueTask<HostFindings> CheckAsync(CheckedResource resource, CancellationToken cancellationToken)
-    {
-        var file = new ParameterReader(resource.Parameters, session.Node).Required("config");
-        return new(new HostFindings(BootRemedy: new GuestAutostart().XenRemedy(file)));
-    }
+    public ValueTask<HostFindings> CheckAsync(CheckedResource resource, CancellationToken cancellationToken) =>
+        new(new HostFindings(BootRemedy: RemedyFor(resource)));
+
+    public Task<Dictionary<string, string>> FindAsync(
+        IReadOnlyList<CheckedResource> resources, CancellationToken cancellationToken) => Task.FromResult((
+            from resource in resources
+            let remedy = RemedyFor(resource)
+            where remedy is not null
+            select (resource.Name, $"the host also starts it at boot: {remedy}")).ToDictionary());
+
+    private string? RemedyFor(CheckedResource resource) =>
+        new ParameterReader(resource.Parameters, session.Node).Text("config") is { } file
+            ? new GuestAutostart().XenRemedy(file)
+            : null;
 }

@@ -37,6 +37,7 @@ public static class Program
             setup, setup.Value(stateDirectory), new MigrationTransport(setup.Value(transport)),
             new HostCapacity(setup.Value(vcpusPerCpu))));
         builder.CheckHost(setup => new AutostartCheck(setup.Session));
+        builder.CheckConflicts(setup => new AutostartCheck(setup.Session));
         return await builder.AllowIdle().RunAsync(args);
     }
 }

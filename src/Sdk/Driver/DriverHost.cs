@@ -75,6 +75,11 @@ public sealed partial class DriverHost : IAsyncDisposable
             web.Services.AddSingleton(_checker);
         }
 
+        if (builder.ConflictCheck?.Invoke(setup) is { } conflicts)
+        {
+            web.Services.AddSingleton(conflicts);
+        }
+
         var resources = new AgentCatalogue<IResourceAgent>([.. builder.ResourceClasses.Select(make => make(setup))]);
         var fencing = new AgentCatalogue<IFenceAgent>([.. builder.FenceClasses.Select(make => make(setup))]);
         web.Services.AddSingleton(resources);

@@ -50,6 +50,8 @@ public sealed class DriverHostBuilder
 
     internal Func<DriverSetup, IHostCheck>? HostCheck { get; private set; }
 
+    internal Func<DriverSetup, IConflictCheck>? ConflictCheck { get; private set; }
+
     internal List<Func<DriverSetup, IAgentClass<IResourceAgent>>> ResourceClasses { get; } = [];
 
     internal List<Func<DriverSetup, IAgentClass<IFenceAgent>>> FenceClasses { get; } = [];
@@ -76,6 +78,13 @@ public sealed class DriverHostBuilder
     public DriverHostBuilder CheckHost(Func<DriverSetup, IHostCheck> make)
     {
         HostCheck = make;
+        return this;
+    }
+
+    /// <summary>Has declarations refused that conflict with something on this host.</summary>
+    public DriverHostBuilder CheckConflicts(Func<DriverSetup, IConflictCheck> make)
+    {
+        ConflictCheck = make;
         return this;
     }
 

@@ -31,7 +31,7 @@ public static class OcfDriver
         return driver;
 
         SystemdAgentClass Units(DriverSetup setup) =>
-            units ??= new(systemdDirectory, new SystemdBus(systemBus), Watch(setup), state, setup.Session);
+            units ??= new(systemdDirectory, new SystemdBus(systemBus), Watch(setup), state, setup.Session, etc: state);
 
         FailureWatch Watch(DriverSetup setup) =>
             watch ??= new(Path.Combine(state, "daemons"), new SystemdBus(systemBus), setup);

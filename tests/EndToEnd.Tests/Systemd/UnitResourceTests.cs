@@ -72,6 +72,66 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     }
 
     [Fact]
+    public async Task UnitAndMount_ThatTheOtherHostStartsAtBoot_RunOnlyWhereTheClusterSays()
+    {
+        await using var cluster = await TestCluster.StartAsync(
+            new UnitStack(Edit("counter.service", "[Service]\nExecStartPre=+touch /run/counted")));
+        var first = await cluster.Stack.ServingAsync();
+        var other = cluster.Beside(first);
+        await first.ShellAsync(
+            "mkctl create resource data Filesystem device=tmpfs fstype=tmpfs directory=/mnt --group site --wait",
+            Cancellation);
+        await other.ShellAsync("""
+            until [ -e /etc/microkernel/guarded-units/mnt.mount ]; do sleep 0.1; done
+            systemctl enable counter
+            echo 'tmpfs /mnt tmpfs defaults' >>/etc/fstab
+            """, Cancellation);
+
+        await other.RebootAsync(Cancellation);
+        await cluster.WaitUntilWholeAsync();
+
+        Assert.Equal("", await other.ShellAsync("ls /run/counted 2>&- || :; findmnt /mnt || :", Cancellation));
+        await first.ShellAsync("mkctl move site --wait", Cancellation);
+        Assert.Equal(other, await cluster.Stack.ServingAsync(other: first));
+    }
+
+    [Fact]
+    public async Task Unit_WhileTheDriverIsSwitchedOff_StartsOnlyAfterTheCommandThatTheRefusalNames()
+    {
+        await using var cluster = await TestCluster.StartAsync(new UnitStack("""
+            printf '[Service]\nExecStart=sleep infinity\n' >/etc/systemd/system/shop.service
+            """));
+        var first = await cluster.Stack.ServingAsync();
+        await first.ShellAsync("mkctl create resource shop systemd:shop --group site --wait", Cancellation);
+
+        var states = await cluster.Beside(first).ShellAsync("""
+            until [ -e /etc/microkernel/guarded-units/shop.service ]; do sleep 0.1; done
+            systemctl stop microkernel-driver-ocf
+            systemctl start shop; systemctl is-active shop || :
+            $(sed 's/.*first run: //' /run/microkernel/ocf/starts/refused/shop.service) >/dev/null
+            systemctl start shop; systemctl is-active shop
+            """, Cancellation);
+
+        Assert.Equal("inactive\nactive", states);
+    }
+
+    [Fact]
+    public async Task Reboot_WhenTheDriverCrashesDuringTheDrain_FencesNobody()
+    {
+        const string Crash = "[Service]\nExecStop=-sh -c 'mkdir /run/crashed && "
+            + "systemctl kill --kill-whom=main --signal=KILL microkernel-driver-ocf'";
+        await using var cluster = await TestCluster.StartAsync(new UnitStack());
+        var first = await cluster.Stack.ServingAsync();
+        await first.ShellAsync(Edit("counter.service", Crash, folder: "/run"), Cancellation);
+
+        await first.RebootAsync(Cancellation);
+
+        var next = await cluster.Stack.ServingAsync(other: first);
+        Assert.Equal([SystemdHost.Reboot], first.BootEnds);
+        Assert.DoesNotContain(await cluster.EventsAsync(next.Name), happened => happened.Code == "FencingStarted");
+    }
+
+    [Fact]
     public async Task Target_WhosePartStopsSlowly_StartsElsewhereOnlyAfterThat()
     {
         await using var cluster = await TestCluster.StartAsync(new UnitStack(unit: "shop.target", prepare: $"""

@@ -108,6 +108,8 @@ stop_pacemaker() {
 }
 
 start_pacemaker() {
+    # The ocf driver notices the maintenance only after some seconds.
+    rm -f /etc/microkernel/guarded-units/pacemaker.service
     for unit in pacemaker corosync; do
         rm -f /etc/systemd/system/$unit.service.d/microkernel.conf
         rmdir /etc/systemd/system/$unit.service.d 2>/dev/null || :

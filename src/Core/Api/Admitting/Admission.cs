@@ -69,12 +69,17 @@ internal sealed class Admission(
         var earlierPlan = new Lazy<Plan?>(() => plans.TryPlanOnceProbed(before));
         var expected = PlanComparison.Expected(before, after);
         var plan = plans.TryPlanOnceProbed(expected) ?? (earlierPlan.Value is null ? null : plans.PlanOf(after));
-        var change = new Change(before, after, force, new(() => survey.AskAsync(
-            before, withAddresses: HostAddressRule.Added(before, after).Any(), ct)));
+        var question = new CheckRequest
+        {
+            WithAddresses = !force && HostAddressRule.Added(before, after).Any(),
+            Declarations = { force ? [] : ConflictRule.Declared(before, after) },
+        };
+        var change = new Change(before, after, force, new(() => survey.AskAsync(before, question, ct)));
+        var answers = question is { WithAddresses: false, Declarations: [] } ? [] : await change.Answers.Value;
         var impacts = plan is null || acceptsOutages
             ? []
             : await ImpactsAsync(change, new(before, expected, plan, earlierPlan), ct);
-        var risks = Enforce(await ObjectionsAsync(change, plan, impacts, ct), impacts, force);
+        var risks = Enforce(await ObjectionsAsync(change, answers, plan, impacts, ct), impacts, force);
 
         // The wait for a node that does not answer is long enough for it to be declared lost.
         var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
@@ -114,20 +119,21 @@ internal sealed class Admission(
     }
 
     private async Task<List<Objection>> ObjectionsAsync(
-        Change change, Plan? plan, List<V1.Impact> impacts, CancellationToken ct)
+        Change change, Dictionary<string, CheckResponse> answers, Plan? plan, List<V1.Impact> impacts,
+        CancellationToken ct)
     {
         var (before, after) = (change.Before, change.After);
         var majority = await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)]);
-        var addresses = await HostAddressRule.CheckAsync(change, hosts, ct);
         var patches = await PatchRule.CheckAsync(change, hosts, ct);
         var guests = await GuestRule.CheckAsync(change, hosts, ct);
         var heard = RingRule.DeletesOne(before, after) ? await kernel.InvokeAsync(HeardRings) : [];
         Objection?[] all =
         [
             .. EmptyNodeRule.Check(before, after), CutOverRule.Check(before, after), .. ResumeRule.Check(before, after),
-            .. NewCheckRule.Check(before, after), majority, .. addresses, .. ServiceRule.Check(before, after),
+            .. NewCheckRule.Check(before, after), majority, .. HostAddressRule.Check(before, after, answers),
+            .. ConflictRule.Check(before, after, answers), .. ServiceRule.Check(before, after),
             .. patches, .. guests, RingRule.Check(before, after, heard), .. ImpactRule.Check(impacts),
-            .. DateRule.Check(before, after, plan, plans.TryPlanAt),
+            .. DateRule.Check(before, after, plan, plans.TryPlanAt), .. TargetRule.Check(before, after),
         ];
         return [.. all.OfType<Objection>().Distinct()];
     }

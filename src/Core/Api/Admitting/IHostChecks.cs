@@ -9,10 +9,6 @@ internal interface IHostChecks
     /// <summary>What would keep a node from running a guest; empty for nothing, and null without an answer.</summary>
     Task<string?> GuestObstacleAsync(string node, V1.Object guest, CancellationToken ct);
 
-    /// <summary>The MAC address of each machine that answers this host for one of some resources' addresses.</summary>
-    Task<Dictionary<string, string>> OwnersAsync(
-        IEnumerable<(V1.Object Resource, string Address)> uses, CancellationToken ct);
-
     /// <summary>Whether the command of a patch is still running.</summary>
     Task<bool> RunsCommandAsync(string node, string id, CancellationToken ct);
 }

@@ -9,24 +9,20 @@ namespace Microkernel.Api.Admitting;
 
 /// <summary>Asks the other cores directly. The store learns only after a timeout that a node is gone.</summary>
 internal sealed class NodeSurvey(
-    INodeClients nodes, NodeAgentCatalogue agents, MemberDirectory members, NodeIdentity self, TimeProvider time)
+    INodeClients nodes, NodeAgentCatalogue agents, HostAnswers host, MemberDirectory members, NodeIdentity self,
+    TimeProvider time)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     /// <summary>The answers by node, with this one's. A node that is known to be lost is not waited for.</summary>
     public async Task<Dictionary<string, CheckResponse>> AskAsync(
-        ClusterSnapshot snapshot, bool withAddresses, CancellationToken ct)
+        ClusterSnapshot snapshot, CheckRequest request, CancellationToken ct)
     {
-        var request = new CheckRequest { WithAddresses = withAddresses };
-        var own = new CheckResponse
-        {
-            HostAddresses = { withAddresses ? HostAddresses.Read() : [] },
-            AllAddresses = { withAddresses ? HostAddresses.All() : [] },
-        };
+        var own = host.OfAsync(request, ct);
         var asked = members.All.Select(member => member.Name)
             .Where(node => node != self.Node && MayAnswer(snapshot, node)).ToList();
         var answers = await Task.WhenAll(asked.Select(node => AskAsync(node, request, ct)));
-        return asked.Append(self.Node).Zip(answers.Append(own)).Where(one => one.Second is not null)
+        return asked.Append(self.Node).Zip(answers.Append(await own)).Where(one => one.Second is not null)
             .ToDictionary(one => one.First, one => one.Second!);
     }
 

@@ -18,8 +18,9 @@ internal static class RingRule
         var (earlier, later) = (RingsOf(before), RingsOf(after));
         var working = earlier.Intersect(heard).ToList() is [_, ..] known ? known : earlier;
         var losesAll = working.Count > 0 && !working.Intersect(later).Any();
-        var getsAnother = later.Except(earlier).Any();
-        return losesAll && !getsAnother && after.OfKind(Kind.Node).Skip(1).Any()
+        var isRenamed = after.OfKind(Kind.Ring)
+            .Any(ring => working.Any(name => ring.Ring.Addresses.Equals(before.Find(Kind.Ring, name)!.Ring.Addresses)));
+        return losesAll && !isRenamed && after.OfKind(Kind.Node).Skip(1).Any()
             ? new($"without {string.Join(" and ", working)}, no ring would carry heartbeats, and a lost node would be "
                 + "noticed late. Declare or repair another ring first")
             : null;

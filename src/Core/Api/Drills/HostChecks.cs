@@ -10,8 +10,8 @@ namespace Microkernel.Api.Drills;
 
 /// <summary>Puts admission's questions to a host by the calls of the drill and of its drivers.</summary>
 internal sealed class HostChecks(
-    DrillRouter drills, DrillDriverChecks driverChecks, GuestDrivers guests, DriverRegistry drivers,
-    KernelContext kernel, TimeProvider time) : IHostChecks, IDisposable
+    DrillRouter drills, DrillDriverChecks driverChecks, GuestDrivers guests, KernelContext kernel,
+    TimeProvider time) : IHostChecks, IDisposable
 {
     /// <summary>A command waits for it.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(8);
@@ -51,12 +51,6 @@ internal sealed class HostChecks(
             }
         }
     }
-
-    /// <remarks>A node that could not run a resource, such as a witness, may be in another network.</remarks>
-    public Task<Dictionary<string, string>> OwnersAsync(
-        IEnumerable<(V1.Object Resource, string Address)> uses, CancellationToken ct) => Neighbours.AskAsync(
-            uses.Where(use => drivers.ActiveFor(use.Resource.Resource.Agent) is not null).Select(use => use.Address),
-            time, ct);
 
     public async Task<bool> RunsCommandAsync(string node, string id, CancellationToken ct)
     {

@@ -29,20 +29,4 @@ internal sealed class ResourceLinks
     public ILookup<string, string> Followers { get; }
 
     public ILookup<string, string> Leaders { get; }
-
-    /// <summary>Returns some resources, and all that can be reached from them.</summary>
-    public static HashSet<string> Reach(IEnumerable<string> resources, Func<string, IEnumerable<string>> neighbours)
-    {
-        var found = resources.ToHashSet();
-        var open = new Queue<string>(found);
-        while (open.TryDequeue(out var resource))
-        {
-            foreach (var next in neighbours(resource).Where(found.Add))
-            {
-                open.Enqueue(next);
-            }
-        }
-
-        return found;
-    }
 }

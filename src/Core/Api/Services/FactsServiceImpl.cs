@@ -25,6 +25,7 @@ internal sealed class FactsServiceImpl(
             Maintenance = snapshot.Cluster.Maintenance,
             FencingEnabled = snapshot.Cluster.FencingEnabled,
             AttributesTaken = taken,
+            ObjectsRevision = snapshot.ObjectsRevision,
             Hosts = { AgentFacts.Hosts(snapshot, quorate, IsHeard) },
             Resources = { request.WithResources ? AgentFacts.Resources(snapshot, self.Node) : [] },
         };

@@ -23,7 +23,23 @@ internal sealed partial class BootCheck(UnitFiles units, string etc = "/etc") : 
     public ValueTask<HostFindings> CheckAsync(CheckedResource resource, CancellationToken cancellationToken) =>
         new(new HostFindings(BootRemedy: RemedyFor(resource)));
 
-    private string? RemedyFor(CheckedResource resource) => resource.Agent.Split(':', 2) switch
+    /// <summary>Returns the units through which this host could start the same as a resource's OCF agent.</summary>
+    public IEnumerable<string> UnitsBeside(CheckedResource resource)
+    {
+        var given = new ParameterReader(resource.Parameters, node: "");
+        string?[] names = resource.Agent.Split(':') switch
+        {
+            _ when resource.IsPlainClone => [],
+            ["ocf", _, "Filesystem"] => [Fstab.UnitOf(given.Text("directory") ?? "")],
+            ["ocf", _, "pgsql" or "pgsqlms"] => [DatabaseOf(given) is { } database ? UnitOf(database) : null],
+            ["ocf", _, var type] => [.. PackagedService.ByAgent.GetValueOrDefault(type)?.NamesFor(given) ?? []],
+            _ => [],
+        };
+        return names.OfType<string>().Select(units.FullName).OfType<string>();
+    }
+
+    /// <summary>Returns how to keep this host from starting a resource at boot; null if it does not.</summary>
+    public string? RemedyFor(CheckedResource resource) => resource.Agent.Split(':', 2) switch
     {
         ["systemd", var name] => OfUnit(name),
         ["service", var name] when !File.Exists($"{etc}/init.d/{name}") => OfUnit(name),
@@ -38,7 +54,7 @@ internal sealed partial class BootCheck(UnitFiles units, string etc = "/etc") : 
         "Filesystem" => Fstab.Remedy($"{etc}/fstab", given.Text("device") ?? "", given.Text("directory") ?? ""),
         "VirtualDomain" => new GuestAutostart(etc).LibvirtRemedy(GuestOf(given.Text("config") ?? "")),
         "Xen" => new GuestAutostart(etc).XenRemedy(given.Text("xmfile") ?? ""),
-        "pgsql" or "pgsqlms" => OfPostgres(given.Text("datadir") ?? given.Text("pgdata") ?? ""),
+        "pgsql" or "pgsqlms" => DatabaseOf(given) is { } database ? OfPostgres(database) : null,
         _ => PackagedService.ByAgent[type].NamesFor(given).Select(OfService).FirstOrDefault(one => one is not null),
     };
 
@@ -66,18 +82,21 @@ internal sealed partial class BootCheck(UnitFiles units, string etc = "/etc") : 
         return hasInit && isLinked ? $"update-rc.d {name} disable" : null;
     }
 
-    /// <summary>Debian's service starts each database whose start.conf says "auto" (pg_createcluster(1)).</summary>
-    private string? OfPostgres(string data)
+    /// <summary>Returns the folder of Debian's settings for the database of an agent.</summary>
+    private DirectoryInfo? DatabaseOf(ParameterReader given)
     {
+        var data = (given.Text("datadir") ?? given.Text("pgdata") ?? "").TrimEnd('/');
         var root = new DirectoryInfo($"{etc}/postgresql");
-        var database = (root.Exists ? root.GetDirectories() : []).SelectMany(version => version.GetDirectories())
-            .FirstOrDefault(one => Find(DataDirectory(), $"{one.FullName}/postgresql.conf") == data.TrimEnd('/'));
-        if (database is null)
-        {
-            return null;
-        }
+        return (root.Exists ? root.GetDirectories() : []).SelectMany(version => version.GetDirectories())
+            .FirstOrDefault(one => Find(DataDirectory(), $"{one.FullName}/postgresql.conf") == data);
+    }
 
-        var unit = $"postgresql@{database.Parent!.Name}-{database.Name}.service";
+    private static string UnitOf(DirectoryInfo database) => $"postgresql@{database.Parent!.Name}-{database.Name}.service";
+
+    /// <summary>Debian's service starts each database whose start.conf says "auto" (pg_createcluster(1)).</summary>
+    private string? OfPostgres(DirectoryInfo database)
+    {
+        var unit = UnitOf(database);
         if (units.IsEnabled(unit))
         {
             return $"systemctl disable {unit}";

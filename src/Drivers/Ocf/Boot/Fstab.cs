@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>Finds the file systems that a host mounts by itself (fstab(5)).</summary>
@@ -30,6 +32,19 @@ internal static class Fstab
         }
 
         return null;
+    }
+
+    /// <summary>Returns the unit that systemd makes of a mount point (systemd.unit(5), "String Escaping").</summary>
+    public static string UnitOf(string directory)
+    {
+        var path = Encoding.UTF8.GetBytes(string.Join('/', directory.Split('/', StringSplitOptions.RemoveEmptyEntries)));
+        return string.Concat(path.Select((code, index) => (char)code switch
+        {
+            '/' => "-",
+            var plain when char.IsAsciiLetterOrDigit(plain) || plain is ':' or '_' || (plain == '.' && index > 0) =>
+                $"{plain}",
+            _ => $@"\x{code:x2}",
+        })) + ".mount";
     }
 
     /// <summary>Returns one path for all names of a disk; null for what is no disk, as tmpfs or an export.</summary>

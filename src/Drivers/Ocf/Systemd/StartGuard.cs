@@ -4,8 +4,8 @@ namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
 /// Makes systemd ask before it starts a stopped unit, as a timer or a dependency does even if the unit is disabled.
-/// Each start asks again, and proceeds unless <see cref="StartPolicy"/> refuses it, because a driver is not told
-/// when a stopped resource is deleted or left to an operator.
+/// Each start asks <see cref="StartPolicy"/> again, because a driver is not told when a stopped resource is deleted or
+/// left to an operator.
 /// </summary>
 /// <remarks>
 /// A separate unit asks. An ExecCondition= would run as root with the service's environment, which its user may be able
@@ -13,7 +13,8 @@ namespace Microkernel.Drivers.Ocf;
 /// </remarks>
 /// <param name="folder">Folder of units that last until the next boot.</param>
 /// <param name="questions">Answers.</param>
-internal sealed class StartGuard(string folder, StartQuestions questions)
+/// <param name="listed">The units that also wait at a boot.</param>
+internal sealed class StartGuard(string folder, StartQuestions questions, GuardedUnits listed)
 {
     private const string Template = "microkernel-guard@";
 
@@ -63,13 +64,18 @@ internal sealed class StartGuard(string folder, StartQuestions questions)
             _started.Add(name);
         }
 
+        if (listed.Has(name) && !listed.IsReleased(name))
+        {
+            listed.Release(name);
+        }
+
         var written = withParts.Select(unit => PathOf(unit, name)).Where(File.Exists).ToList();
         written.ForEach(File.Delete);
         return written.Count > 0 || withParts.Any(unit => HasRead(unit, name));
     }
 
     /// <summary>systemd starts what a unit wants even if it skips the unit, such as postgresql.service.</summary>
-    private static IEnumerable<UnitState> StartedTogether(IReadOnlyList<UnitState> withParts) =>
+    public static IEnumerable<UnitState> StartedTogether(IReadOnlyList<UnitState> withParts) =>
         withParts.Where((part, index) => index == 0 || withParts.Any(unit => unit.Wanted.Contains(part.Name)));
 
     /// <summary>The drill ignores drop-ins with this ending when it compares hosts.</summary>

@@ -9,9 +9,9 @@ namespace Microkernel.Drivers.Ocf;
 /// Decides whether systemd may start a unit on this node. It refuses if the cluster is in charge of the unit, or if
 /// a core that should know does not answer. <see cref="FailureWatch"/> reports all other starts.
 /// </summary>
-internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFiles files)
+internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFiles files, GuardedUnits listed)
 {
-    private const string WithoutCluster = "systemctl stop microkernel-driver-ocf";
+    public const string WithoutCluster = "/usr/lib/microkernel/unguard-units";
 
     /// <summary>How long one call may take, and for how long calls are repeated.</summary>
     private static readonly TimeSpan CoreTimeout = TimeSpan.FromSeconds(5);
@@ -31,6 +31,11 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
             }
 
             await Task.Delay(RetryInterval, ct);
+        }
+
+        if (facts.Hosts.Count == 0 && listed.Holds(unit))
+        {
+            return Refusal(unit, "this node's core does not run", WithoutCluster);
         }
 
         var resources = InCharge(facts, unit);
@@ -53,20 +58,20 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
         return Refusal(unit, reason, facts.Quorate ? $"mkctl unmanage {resources[0].Name}" : WithoutCluster);
     }
 
-    /// <summary>Returns the units that the cluster is in charge of here, and whether this node is online.</summary>
-    public async Task<(List<string> Units, bool IsOnline)> ListAsync(CancellationToken ct)
-    {
-        var facts = await AskCoreAsync(ct);
-        var units = facts.Resources.Where(one => one.ProbedHere && !IsFree(facts, one)).Select(UnitOf).OfType<string>();
-        return ([.. units], facts.Quorate && facts.Hosts.Any(host => host.Name == session.Node && host.Online));
-    }
+    /// <summary>Returns the resources that the cluster manages on this node.</summary>
+    public IEnumerable<ResourceFacts> Managed(GetFactsResponse facts) =>
+        facts.Resources.Where(one => one.ProbedHere && !IsLeftToPeople(facts, one));
+
+    /// <summary>Returns the units among them that must ask before they start.</summary>
+    public IEnumerable<string> AskingUnits(GetFactsResponse facts) =>
+        Managed(facts).Where(one => !IsFree(facts, one)).Select(UnitOf).OfType<string>();
 
     /// <summary>Whether the cluster runs a unit on another node, and not on this one.</summary>
     public async Task<bool> RunsElsewhereAsync(string unit, CancellationToken ct) =>
         InCharge(await AskCoreAsync(ct), unit)
             .Exists(one => !RunsHere(one) && one.States.Values.Contains(ResourceState.Started));
 
-    private static string Refusal(string unit, string reason, string remedy) =>
+    public static string Refusal(string unit, string reason, string remedy) =>
         $"{unit} is not started here, because {reason}. To start it by hand, first run: {remedy}\n";
 
     private bool RunsHere(ResourceFacts resource) =>
@@ -91,10 +96,12 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
         _ => null,
     };
 
-    private bool IsFree(GetFactsResponse facts, ResourceFacts resource) =>
+    private bool IsFree(GetFactsResponse facts, ResourceFacts resource) => IsLeftToPeople(facts, resource)
+        || (int.TryParse(resource.Meta.GetValueOrDefault("clone-max"), out var max) && max >= facts.Hosts.Count);
+
+    private bool IsLeftToPeople(GetFactsResponse facts, ResourceFacts resource) =>
         facts.Maintenance || !facts.Hosts.Any(host => host.Name == session.Node && !host.Maintenance)
         || resource.Meta.GetValueOrDefault("is-managed") != "true"
-        || (int.TryParse(resource.Meta.GetValueOrDefault("clone-max"), out var max) && max >= facts.Hosts.Count)
         // An operator may move a service by hand from a node that is in maintenance.
         || facts.Hosts.Any(host => host.Maintenance && resource.States.ContainsKey(host.Name));
 
@@ -111,7 +118,10 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
     private static bool IsOfAgent(HostProcess process) => process.Parent == Environment.ProcessId
         || (HostProcess.Find(process.Parent) is { } parent && IsOfAgent(parent));
 
-    private async Task<GetFactsResponse> AskCoreAsync(CancellationToken ct)
+    private Task<GetFactsResponse> AskCoreAsync(CancellationToken ct) => AskCoreAsync(withResources: true, ct);
+
+    /// <summary>Returns no hosts if the core does not answer.</summary>
+    public async Task<GetFactsResponse> AskCoreAsync(bool withResources, CancellationToken ct)
     {
         if (session.CoreSocket.Length == 0)
         {
@@ -122,7 +132,8 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
         {
             using var core = DriverSocketChannel.Open(session.CoreSocket);
             return await new FactsService.FactsServiceClient(core).GetFactsAsync(
-                new() { WithResources = true }, deadline: DateTime.UtcNow + CoreTimeout, cancellationToken: ct);
+                new() { WithResources = withResources }, deadline: DateTime.UtcNow + CoreTimeout,
+                cancellationToken: ct);
         }
         catch (RpcException)
         {

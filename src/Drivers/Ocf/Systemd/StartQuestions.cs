@@ -6,22 +6,7 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>Brings the questions of <see cref="StartGuard"/> to <see cref="StartPolicy"/>, and answers them.</summary>
 internal sealed class StartQuestions : IDisposable
 {
-    // The lock ends with the driver's program, so one that is stopped, idle or older refuses nothing. One that is
-    // being restarted gets a moment to come back.
-    private const string Script = """
-        cd "${0%/*}" && rm -f "refused/$1" "asked/$1" || exit 0
-        is_absent='flock --shared --nonblock answering true'
-        if $is_absent; then
-            systemctl is-active microkernel-driver-ocf 2>&1 | grep -qE '^(de)?activ' || exit 0
-            timeout 5 sh -c "while $is_absent; do sleep 0.1; done" || exit 0
-        fi
-        true >"asked/$1"
-        timeout 15 sh -c 'while [ -e "$0" ]; do sleep 0.02; done' "asked/$1" ||
-            printf '%s is not started here, because the ocf driver does not answer.\n' "$1" >"refused/$1"
-        # The journal may not find out the unit of a child that has exited.
-        [ ! -e "refused/$1" ] || printf '%s\n' "$(cat "refused/$1")"
-
-        """;
+    private const string NoAnswer = "the ocf driver does not answer";
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(14);
 
@@ -29,11 +14,15 @@ internal sealed class StartQuestions : IDisposable
     private readonly string _folder;
     private readonly StartPolicy _policy;
     private readonly PausedTriggers _triggers;
+    private readonly GuardedUnits _listed;
     private FileSystemWatcher? _watcher;
     private FileStream? _answering;
 
-    public StartQuestions(string folder, IDriverSession session, StartPolicy policy, PausedTriggers triggers)
+    public StartQuestions(
+        string folder, IDriverSession session, StartPolicy policy, PausedTriggers triggers,
+        GuardedUnits listed)
     {
+        _listed = listed;
         _folder = folder;
         _policy = policy;
         _triggers = triggers;
@@ -43,6 +32,26 @@ internal sealed class StartQuestions : IDisposable
 
     /// <summary>The script that asks about the unit in its argument.</summary>
     public string ScriptPath => Path.Combine(_folder, "ask");
+
+    // The lock ends with the driver's program, which is idle once nothing is listed. One that is being restarted gets a
+    // moment to come back.
+    private string Script => $$"""
+        cd "${0%/*}" && rm -f "refused/$1" "asked/$1" || exit 0
+        is_absent='flock --shared --nonblock answering true'
+        refuse() { printf '{{StartPolicy.Refusal("%s", NoAnswer, StartPolicy.WithoutCluster)}}' "$1" >"refused/$1"; }
+        if $is_absent && systemctl is-active microkernel-driver-ocf 2>&1 | grep -qE '^(de)?activ'; then
+            timeout 5 sh -c "while $is_absent; do sleep 0.1; done"
+        fi
+        if $is_absent; then
+            {{_listed.HoldsInShell}} && refuse "$1"
+        else
+            true >"asked/$1"
+            timeout 15 sh -c 'while [ -e "$0" ]; do sleep 0.02; done' "asked/$1" || refuse "$1"
+        fi
+        # The journal may not find out the unit of a child that has exited.
+        [ ! -e "refused/$1" ] || printf '%s\n' "$(cat "refused/$1")"
+
+        """;
 
     /// <summary>The file that exists if the last start of a unit was refused.</summary>
     public string RefusalOf(string unit) => Path.Combine(_folder, "refused", unit);
@@ -104,20 +113,25 @@ internal sealed class StartQuestions : IDisposable
     private async Task AnswerAsync(string question)
     {
         var unit = Path.GetFileName(question);
+        var isDecided = false;
         try
         {
             using var patience = new CancellationTokenSource(Patience);
-            if (await _policy.FindRefusalAsync(unit, patience.Token) is { } refusal)
+            var refusal = await _policy.FindRefusalAsync(unit, patience.Token);
+            if (refusal is not null)
             {
                 WholeFile.Write(RefusalOf(unit), refusal);
-                await _triggers.PauseAsync(unit, patience.Token);
             }
+
+            isDecided = true;
+            await (refusal is null ? Task.CompletedTask : _triggers.PauseAsync(unit, patience.Token));
         }
         catch (Exception e) when (e is DBusExceptionBase or OperationCanceledException or IOException)
         {
-            // The start proceeds, unless it was refused already.
+            // The script refuses a listed unit that gets no answer.
         }
-        finally
+
+        if (isDecided || !_listed.Holds(unit))
         {
             File.Delete(question);
         }

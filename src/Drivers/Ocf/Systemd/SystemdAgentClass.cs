@@ -25,7 +25,9 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
     /// <param name="watch">Watches the units that run.</param>
     /// <param name="state">The driver's own folder, which is emptied when the host boots.</param>
     /// <param name="session">Knows this node and its core.</param>
-    public SystemdAgentClass(string folder, SystemdBus bus, FailureWatch watch, string state, IDriverSession session)
+    /// <param name="etc">The host's folder of settings.</param>
+    public SystemdAgentClass(
+        string folder, SystemdBus bus, FailureWatch watch, string state, IDriverSession session, string etc = "/etc")
     {
         if (!Path.IsPathRooted(folder))
         {
@@ -33,13 +35,16 @@ internal sealed class SystemdAgentClass : IAgentClass<IResourceAgent>, IDisposab
         }
 
         (_files, _bus, _override, _watch) = (new UnitFiles(folder), bus, new UnitOverride(folder), watch);
-        _policy = new StartPolicy(session, bus, _files);
+        var listed = new GuardedUnits(
+            $"{etc}/microkernel/guarded-units", $"{etc}/systemd/system/multi-user.target.wants/microkerneld.service",
+            Path.Combine(state, "released"));
+        _policy = new StartPolicy(session, bus, _files, listed);
         _triggers = new PausedTriggers(Path.Combine(state, "paused"), bus);
-        _questions = new StartQuestions(Path.Combine(state, "starts"), session, _policy, _triggers);
-        _guard = new StartGuard(folder, _questions);
+        _questions = new StartQuestions(Path.Combine(state, "starts"), session, _policy, _triggers, listed);
+        _guard = new StartGuard(folder, _questions, listed);
         if (Directory.Exists(folder))
         {
-            session.Activated += new EarlyGuards(session, bus, _policy, _guard).Begin;
+            session.Activated += new GuardKeeper(session, bus, _policy, _guard, listed, new(_files, etc)).Begin;
         }
     }
 

@@ -33,8 +33,12 @@ internal sealed partial class FailureWatch
             return found;
         }
 
+        // Only a recurring monitor of a managed resource shows that the cluster wants it on this node.
+        var isWanted = operation.Meta.GetValueOrDefault("interval", "0") != "0"
+            && operation.Meta.GetValueOrDefault("is-managed") == "true";
+
         // Network managers remove addresses with the link. A failure would stop the group if no host had one.
-        if (resource.AwaitsLink || IsUnplugged(resource.Link))
+        if (isWanted && (resource.AwaitsLink || IsUnplugged(resource.Link)))
         {
             _ = AwaitLinkAsync(resource, ServiceAddress.Of(operation.Agent, operation.Parameters));
             return new ResourceResult(Outcome.Ok, ResourceState.Started);
@@ -42,10 +46,7 @@ internal sealed partial class FailureWatch
 
         resource.WasRunning = false;
         signs |= TakeSigns(resource) | (unit is { IsInactive: true } ? Signs.Stopped : Signs.None);
-        // Only a recurring monitor of a managed resource shows that the cluster wants it on this node.
-        if (operation.Meta.GetValueOrDefault("interval", "0") == "0"
-            || operation.Meta.GetValueOrDefault("is-managed") != "true"
-            || !Disturbance.MayPass(operation.Agent, found.Outcome, signs))
+        if (!isWanted || !Disturbance.MayPass(operation.Agent, found.Outcome, signs))
         {
             return found;
         }

@@ -14,7 +14,8 @@ internal sealed partial class ResourceGrpcService(
     IStatePublisher state,
     TimeProvider time,
     ILogger<ResourceGrpcService> logger,
-    HostChecker? checker = null) : ResourceService.ResourceServiceBase, IDisposable
+    HostChecker? checker = null,
+    IConflictCheck? conflicts = null) : ResourceService.ResourceServiceBase, IDisposable
 {
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
@@ -80,6 +81,16 @@ internal sealed partial class ResourceGrpcService(
                 return new() { Outcome = Outcome.TimedOut, Reason = "its host is overloaded", Continues = true };
             }
         }
+    }
+
+    public override async Task<FindConflictsResponse> FindConflicts(
+        FindConflictsRequest request, ServerCallContext context)
+    {
+        var noSecrets = new Dictionary<string, string>();
+        var resources = request.Resources.Select(one => new CheckedResource(
+            one.Name, one.Agent, RequestChecks.Parameters(one.Parameters, noSecrets), one.IsPlainClone));
+        var found = conflicts is null ? [] : await conflicts.FindAsync([.. resources], context.CancellationToken);
+        return new FindConflictsResponse { Conflicts = { found } };
     }
 
     public override async Task<ValidateResponse> Validate(ValidateRequest request, ServerCallContext context)

@@ -12,10 +12,13 @@ namespace Microkernel.Drivers.Ocf.Tests.Systemd;
 public sealed partial class RealSystemdTests
 {
     private const string App = "my-app_1.service";
+    private const string Enabling = "state/systemd/system/multi-user.target.wants/microkerneld.service";
 
     private readonly Facts _facts = new();
 
     private SystemdBus Bus => new($"unix:path={_folder.File("bus")}");
+
+    private string Listed => _folder.File($"state/microkernel/guarded-units/{App}");
 
     private string Systemctl => $"XDG_RUNTIME_DIR={_folder.Path} systemctl --user";
 
@@ -153,12 +156,28 @@ public sealed partial class RealSystemdTests
         Assert.False(await JobStartsAppAsync());
     }
 
-    [Fact]
-    public async Task Guard_WithoutAnActiveDriver_LetsTheUnitStart()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Guard_OfAListedUnitWithoutADriverOrACore_RefusesUntilTheCoreIsDisabled(bool hasCore)
     {
-        await using var core = await GuardAsync("my-app_1", ResourceAction.Stop);
+        await using var core = await ListAsync();
 
-        await _driver!.ActivateAsync(2, Activation.Observer);
+        await (hasCore ? _driver!.ActivateAsync(3, Activation.Observer) : core.StopAsync(Cancel));
+
+        Assert.False(await JobStartsAppAsync());
+        File.Delete(_folder.File(Enabling));
+        Assert.True(await JobStartsAppAsync(), "refused although the core is disabled");
+    }
+
+    [Fact]
+    public async Task Guard_OfADeletedResourceWithoutADriver_LetsTheUnitStart()
+    {
+        await using var core = await ListAsync();
+        _facts.Now.Resources.Clear();
+        await Eventually.TrueAsync(() => !File.Exists(Listed), "the unit has left the list");
+
+        await _driver!.ActivateAsync(3, Activation.Observer);
 
         Assert.True(await JobStartsAppAsync());
     }
@@ -246,6 +265,16 @@ public sealed partial class RealSystemdTests
         var core = await StartCoreAsync("systemd:" + unit);
         await ManageAsync(last);
         Assert.False(await JobStartsAppAsync(), "the job has started a second copy");
+        return core;
+    }
+
+    private async Task<WebApplication> ListAsync()
+    {
+        var core = await GuardAsync("my-app_1", ResourceAction.Stop);
+        _folder.Script(Enabling, "");
+        _facts.Now.Resources[0].ProbedHere = true;
+        await _driver!.ActivateAsync(2, Activation.Active);
+        await Eventually.TrueAsync(() => File.Exists(Listed), "the unit is listed");
         return core;
     }
 

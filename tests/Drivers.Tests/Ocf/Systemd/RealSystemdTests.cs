@@ -43,7 +43,8 @@ public sealed partial class RealSystemdTests : IAsyncLifetime
         try
         {
             _driver = await OcfDriver.StartAsync(
-                initDirectory: _folder.Path, systemdDirectory: Units, systemBus: $"unix:path={_folder.File("bus")}");
+                initDirectory: _folder.Path, stateDirectory: _folder.File("state"), systemdDirectory: Units,
+                systemBus: $"unix:path={_folder.File("bus")}");
             await Eventually.TrueAsync(
                 async () => (await ActAsync("web", ResourceAction.Monitor)).Outcome == Outcome.NotRunning,
                 "systemd answers");

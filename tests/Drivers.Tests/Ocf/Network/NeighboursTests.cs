@@ -1,6 +1,6 @@
-using Microkernel.Api.Admitting;
+using Microkernel.Drivers.Ocf;
 
-namespace Microkernel.Core.Tests.Api;
+namespace Microkernel.Drivers.Ocf.Tests.Network;
 
 public sealed class NeighboursTests
 {

@@ -3,7 +3,7 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Microkernel.Linux;
 
-namespace Microkernel.Api.Admitting;
+namespace Microkernel.Drivers.Ocf;
 
 /// <summary>Has the kernel find out who answers for addresses in this host's networks (ip-neighbour(8)).</summary>
 internal static class Neighbours
@@ -14,11 +14,10 @@ internal static class Neighbours
 
     /// <summary>Returns the MAC address for each address that has an owner; none if that cannot be found out.</summary>
     public static async Task<Dictionary<string, string>> AskAsync(
-        IEnumerable<string> addresses, TimeProvider time, CancellationToken ct)
+        IEnumerable<ServiceAddress> addresses, TimeProvider time, CancellationToken ct)
     {
-        var networks = HostAddresses.Networks().ToList();
-        var asked = addresses.Where(one => IPAddress.TryParse(one, out var ip) && networks.Exists(n => n.Contains(ip)))
-            .ToList();
+        var asked = addresses.Where(one => (one with { Nic = "" }).FindLink() is not null && !one.IsPresent)
+            .Select(one => $"{one.Ip}").ToList();
         if (asked.Count == 0 || ToolEnvironment.Find("ip") is not { } tool)
         {
             return [];
