@@ -69,7 +69,7 @@ public class NodeRemoveTests
 
         var run = await cluster.RunAsync("node", "remove", "vapp2", "--with-references");
 
-        Assert.Equal("vapp2 is out of the cluster. Stop microkerneld and its drivers there.\n", run.Output);
+        Assert.Equal("vapp2 is out of the cluster. Disable microkerneld and its drivers there.\n", run.Output);
         Assert.False(cluster.Has("FencingLevel/vapp2-1"));
         Assert.Equal(
             [typeof(RemoveNodeRequest), typeof(SetStandbyRequest), typeof(DeleteRequest), typeof(LeaveRequest)],

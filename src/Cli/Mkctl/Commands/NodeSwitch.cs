@@ -1,3 +1,4 @@
+using System.CommandLine;
 using Google.Protobuf;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
@@ -22,6 +23,9 @@ internal sealed record NodeSwitch(
     NodeTarget Target, string Undo,
     Func<CommandSession, string, CancellationToken, Task<GetPlanRequest>>? SupposeAsync = null)
 {
+    /// <summary>Gets the option by which a shutdown says that the host is not to be powered on again.</summary>
+    public static Option<bool> PowersOff { get; } = new("--powers-off") { Hidden = true };
+
     /// <summary>Gets whether nothing is to run on the node afterwards.</summary>
     public bool Empties => Target.Empties();
 
@@ -87,7 +91,14 @@ internal sealed record NodeSwitch(
         var answer = await session.CallAsync(
             $"Asking {node} to go {(leave ? "down" : "up")}",
             (invoker, options) => new Client(invoker).SetLeaveAsync(
-                new SetLeaveRequest { Node = node, Leave = leave, Force = session.IsForced }, options),
+                new SetLeaveRequest
+                {
+                    Node = node,
+                    Leave = leave,
+                    Force = session.IsForced,
+                    PowersOff = leave && session.Value(PowersOff),
+                },
+                options),
             cancellation);
         return new(answer, answer.Revision, answer.Obstacles);
     }

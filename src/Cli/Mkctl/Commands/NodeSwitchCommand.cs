@@ -25,6 +25,11 @@ internal sealed class NodeSwitchCommand : ClusterCommand
         {
             Add(_dryRun);
         }
+
+        if (what == NodeSwitch.Down)
+        {
+            Add(NodeSwitch.PowersOff);
+        }
     }
 
     /// <inheritdoc/>

@@ -12,6 +12,7 @@ using Microkernel.Kernel.Threading;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
+using Shutdown = Microkernel.Node.V1.Shutdown;
 
 namespace Microkernel.Api.Operations;
 
@@ -21,8 +22,11 @@ namespace Microkernel.Api.Operations;
 /// </summary>
 internal sealed class LeaveRequests(
     StateWriter writer, ObjectWriter objects, IQuorum quorum, PendingLeave pendingLeave, AuditTrail trail,
-    ClusterTracker tracker, EventRecorder events, NodeIdentity self, KernelContext kernel) : Controller
+    ClusterTracker tracker, EventRecorder events, NodeIdentity self, KernelContext kernel, GracefulLeave departure,
+    TimeProvider time, TwoNodeTakeover? takeover = null) : Controller
 {
+    private static readonly TimeSpan ReportTimeout = TimeSpan.FromSeconds(2);
+
     /// <summary>Has some nodes leave, or join, in one transaction.</summary>
     /// <exception cref="RpcException">UNAVAILABLE: there is no quorum, and it cannot wait for one.</exception>
     public async Task<ApplyResponse?> SetAsync(
@@ -47,6 +51,11 @@ internal sealed class LeaveRequests(
             return null;
         }
 
+        if (!leave && takeover is not null)
+        {
+            await kernel.InvokeAsync(takeover.RequireVote);
+        }
+
         try
         {
             var audit = trail.Begin(
@@ -65,6 +74,17 @@ internal sealed class LeaveRequests(
             await KeepAsync(leave);
             return null;
         }
+    }
+
+    /// <summary>Tells the other nodes how this host is about to go, if there is a quorum.</summary>
+    public async Task AnnounceAsync(Shutdown shutdown, CancellationToken ct)
+    {
+        await kernel.InvokeAsync(() => departure.Announce(shutdown));
+        using var timeout = new CancellationTokenSource(ReportTimeout, time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
+        await tracker.WaitUntilAsync(
+            now => !quorum.HasQuorum || now.Reports.GetValueOrDefault(self.Node)?.Shutdown == shutdown, limit.Token)
+            .Ended();
     }
 
     public override void Watch(Triggers on)

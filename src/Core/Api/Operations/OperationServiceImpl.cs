@@ -82,6 +82,11 @@ internal sealed class OperationServiceImpl(
     public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
     {
         var written = await leaves.SetAsync(NodesOf(request), request.Leave, IsForced(request, context), context);
+        if (request is { Leave: true, AllNodes: false } && request.Node == self.Node)
+        {
+            await leaves.AnnounceAsync(request.PowersOff ? Shutdown.PowerOff : Shutdown.Any, context.CancellationToken);
+        }
+
         return new SetLeaveResponse
         {
             Obstacles = { await goals.ObstaclesAsync(Goal.Of(request)) },
@@ -128,7 +133,7 @@ internal sealed class OperationServiceImpl(
 
         if (takeover is not null)
         {
-            await kernel.InvokeAsync(() => takeover.FenceAsync(request.Node, record.Reason, ct));
+            await kernel.InvokeAsync(() => takeover.FenceAsync(request.Node, record.Reason, record.IsTest, ct));
         }
 
         snapshot = tracker.Current;

@@ -13,21 +13,19 @@ namespace Microkernel.Api.Services;
 /// <summary>Receives the actions that the leader dispatches to this node.</summary>
 internal sealed class NodeServiceImpl(
     LocalNode node, ClusterTracker tracker, FenceDeviceDispatcher devices, TermGuard terms, IQuorum quorum,
-    PeerTable peers, DeviceProbe probe, DeviceCheck check, PowerGlance glance, KernelContext kernel)
+    PeerTable peers, DeviceProbe probe, DeviceCheck check, PowerGlance glance, HostAnswers host, KernelContext kernel)
     : NodeService.NodeServiceBase
 {
     public override Task<Microkernel.Node.V1.ExecuteResponse> Execute(
         Microkernel.Node.V1.ExecuteRequest request, ServerCallContext context) =>
         kernel.InvokeAsync(() => node.ExecuteAsync(request, context.CancellationToken));
 
-    public override Task<CheckResponse> Check(CheckRequest request, ServerCallContext context)
+    public override async Task<CheckResponse> Check(CheckRequest request, ServerCallContext context)
     {
-        var response = new CheckResponse
+        var response = new CheckResponse(await host.OfAsync(request, context.CancellationToken))
         {
             Revision = tracker.Current.Revision,
             Obstacle = quorum.IsStalled ? "waits for its disk" : quorum.HasQuorum ? "" : "has no quorum",
-            HostAddresses = { request.WithAddresses ? HostAddresses.Read() : [] },
-            AllAddresses = { request.WithAddresses ? HostAddresses.All() : [] },
         };
         if (peers.Find(request.Peer)?.Change is { State: not PeerState.Unspecified } peer)
         {
@@ -35,7 +33,7 @@ internal sealed class NodeServiceImpl(
         }
 
         // A core whose kernel hangs must not seem to work.
-        return kernel.InvokeAsync(() => response);
+        return await kernel.InvokeAsync(() => response);
     }
 
     public override async Task<AskDeviceResponse> AskDevice(AskDeviceRequest request, ServerCallContext context)

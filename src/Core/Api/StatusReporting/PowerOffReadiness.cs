@@ -36,6 +36,7 @@ internal static class PowerOffReadiness
         return snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Offline &&
             (quorum.Leader == node
                 ? !LeadershipTransfer.Candidates(snapshot, node, quorum).Any()
+                    && VoteHeir.Of(snapshot, node, quorum) is null
                 : !quorum.IsNeeded(node) && !HasVoteToPassOn(snapshot, node, quorum));
     }
 

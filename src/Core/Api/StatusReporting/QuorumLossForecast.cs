@@ -34,7 +34,7 @@ internal static class QuorumLossForecast
         if (state == TwoNodeState.NeedsLease)
         {
             return active.Count > 0
-                ? $"Unless it gets the arbiter's lease, the watchdog of {node} resets it within seconds."
+                ? $"Unless it gets the arbiter's lease, {node} stops its resources or is reset within seconds."
                 : $"{node} runs nothing.";
         }
 

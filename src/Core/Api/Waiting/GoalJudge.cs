@@ -1,4 +1,5 @@
 using Microkernel.Api.Planning;
+using Microkernel.Model;
 using Microkernel.Model.Goals;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
@@ -15,12 +16,12 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
     private readonly GetStatusResponse _status = now.Status;
 
     /// <summary>What the goal is about, what follows that, and what has been interrupted to go along.</summary>
-    private HashSet<string> Touched => field ??= ResourceLinks.Reach(
+    private HashSet<string> Touched => field ??= Reachable.From(
         Subjects().Select(one => one.Name),
         name => now.Links.Followers[name].Concat(now.Links.Leaders[name].Where(IsInterrupted)));
 
     /// <summary>What is to serve, and all that it needs.</summary>
-    private HashSet<string> Needed => field ??= ResourceLinks.Reach(
+    private HashSet<string> Needed => field ??= Reachable.From(
         goal.Resources?.ToServe(_status).Select(one => one.Name) ?? [], now.Snapshot.DependenciesOf);
 
     private List<ResourceStatus> Interrupted =>

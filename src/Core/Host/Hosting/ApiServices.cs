@@ -45,7 +45,8 @@ internal static class ApiServices
         services.AddLeaderController<SecurityHousekeeping>();
         services.AddLeaderController<TraitsRecorder>();
 
-        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>().AddSingleton<ImpactSurvey>();
+        services.AddSingleton<Admission>().AddSingleton<NodeSurvey>().AddSingleton<ImpactSurvey>()
+            .AddSingleton<HostAnswers>();
         services.AddSingleton<AlertReceivers>();
         services.AddAlias<IFencingAudit, AuditTrail>();
         services.AddSingleton<NodeForwarder>();

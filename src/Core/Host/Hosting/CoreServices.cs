@@ -58,7 +58,7 @@ internal static class CoreServices
     public static void AddRaft(IServiceCollection services) => services.AddSingleton<IQuorum, RaftQuorum>()
         .AddSingleton<ArbitratedTakeover>().AddController<TwoNodeTakeover>().AddController<VoterReconciler>()
         .AddController<UnsharedChanges>().AddSingleton<UnfinishedRestore>().AddController<SupersessionMonitor>()
-        .AddController<DifferingFiles>().AddAlias<IReportSource, DifferingFiles>();
+        .AddController<LeaselessRestart>().AddController<DifferingFiles>().AddAlias<IReportSource, DifferingFiles>();
 
     /// <summary>Registers the settings, and the services that are made from them or by hand.</summary>
     private static void AddSettings(

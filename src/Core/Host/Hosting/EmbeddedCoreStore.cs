@@ -6,6 +6,7 @@ using Microkernel.Consensus;
 using Microkernel.Consensus.Transport;
 using Microkernel.Core.Histories;
 using Microkernel.Core.Rejoining;
+using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
@@ -17,7 +18,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Microkernel.Core.Hosting;
 
 /// <summary>The embedded store: this node is a member of it, and Raft's leader leads the cluster.</summary>
-internal sealed class EmbeddedCoreStore : CoreStore
+internal sealed class EmbeddedCoreStore : CoreStore, ICoreRestart
 {
     private readonly CoreOptions _options;
     private readonly CoreSecurity _security;
@@ -29,7 +30,9 @@ internal sealed class EmbeddedCoreStore : CoreStore
     private readonly CancellationTokenSource _checking = new();
     private readonly LogStamp _stamp;
     private RaftMember _raft = null!;
+    private readonly TaskCompletionSource _restart = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private Task _completion = null!;
+    private Action _forget = null!;
 
     private EmbeddedCoreStore(
         CoreOptions options, CoreSecurity security, ProcessPriority priority, TimeProvider time, ILoggerFactory loggers)
@@ -81,6 +84,11 @@ internal sealed class EmbeddedCoreStore : CoreStore
         }
         store._raft.StatusChanged += Mark;
         Mark(store._raft.Status);
+        store._forget = () =>
+        {
+            store._raft.StatusChanged -= Mark;
+            mark.Clear();
+        };
         store._completion = store.RunAsync(wasEmpty, time);
         _ = store._stamp.FollowAsync(() => store._raft.Status.LastIndex, time, store._checking.Token);
         return store;
@@ -107,7 +115,7 @@ internal sealed class EmbeddedCoreStore : CoreStore
                     .IsDue(provider.GetRequiredService<ClusterTracker>().Current)));
         // What a leader has in its log every member must take, with whatever else goes in the same message.
         services.AddGrpc().AddServiceOptions<RaftTransportService>(raft => raft.MaxReceiveMessageSize = null);
-        CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused));
+        CoreServices.AddRaft(services.AddSingleton<IReportSource>(_refused).AddSingleton<ICoreRestart>(this));
         services.AddSingleton<SupersessionCheck>(provider => provider.GetRequiredService<Supersession>().CheckAsync);
     }
 
@@ -117,8 +125,14 @@ internal sealed class EmbeddedCoreStore : CoreStore
         app.MapEtcdApi();
         var tracker = app.Services.GetRequiredService<ClusterTracker>();
         tracker.Changed += () => _contacts.Follow(tracker.Current);
-        _completion = Task.WhenAny(_completion, app.Services.GetRequiredService<SupersessionMonitor>().Completion)
-            .Unwrap();
+        var superseded = app.Services.GetRequiredService<SupersessionMonitor>().Completion;
+        _completion = Task.WhenAny(_completion, superseded, _restart.Task).Unwrap();
+    }
+
+    public void BeginAsAfterBoot(string reason)
+    {
+        _forget();
+        _restart.TrySetException(new HistoryEndedException(reason));
     }
 
     public override async ValueTask DisposeAsync()

@@ -40,6 +40,13 @@ internal sealed class QuorumMark(string dataDirectory, string runDirectory, stri
         }
     }
 
+    /// <summary>Deletes what a boot would.</summary>
+    public void Clear()
+    {
+        File.Delete(_meeting);
+        File.Delete(_mark);
+    }
+
     /// <summary>Returns the meeting that an earlier core has kept in this boot; null if there is none.</summary>
     public Meeting? ReadMeeting() =>
         File.Exists(_meeting) && File.ReadAllText(_meeting).Split(' ') is [var storage, var index, [_, ..] boot]

@@ -45,9 +45,9 @@ internal static class CloneGuard
     {
         var recorded = File.Exists(file) ? File.ReadAllLines(file) : [];
         // Firmware and kernels disagree about the order of the first eight bytes.
-        string[] machine = uuid is null ? [] : [MachinePrefix + $"{uuid:N}"[16..]];
-        var recordedMachine = recorded.Where(line => line.StartsWith(MachinePrefix, StringComparison.Ordinal));
-        if (uuid is not null && recordedMachine.Except(machine).Any())
+        string[] recordedMachine = [.. recorded.Where(line => line.StartsWith(MachinePrefix, StringComparison.Ordinal))];
+        var machine = uuid is null ? recordedMachine : [MachinePrefix + $"{uuid:N}"[16..]];
+        if (recordedMachine.Except(machine).Any())
         {
             return false;
         }

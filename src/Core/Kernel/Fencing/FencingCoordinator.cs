@@ -117,7 +117,7 @@ internal sealed class FencingCoordinator(
         var began = time.GetTimestamp();
         var record = recorder.NewRecord(node, request.Reason);
         record.Requested = snapshot.FenceRequests.ContainsKey(node);
-        var isBooting = MayBeBooting(snapshot, node) && !record.Requested
+        var isBooting = PowerOnPolicy.MayBeBooting(snapshot, node) && !record.Requested
             && await inquiry.IsOnAsync(snapshot, node, ct);
         var shots = new List<FenceShot>();
         var isOver = false;
@@ -136,11 +136,7 @@ internal sealed class FencingCoordinator(
             record.Shots.Add(power.IsCompleted ? shots : []);
             if (level is null)
             {
-                if (request.Decision is { HasLeftARequest: true })
-                {
-                    late.Add(tracker.Current, node);
-                }
-
+                NoteLateRequest(request);
                 record.Withdrawn = request.Decision is { HasExpired: true };
                 var problem = ProblemOf(snapshot, record);
                 await recorder.RecordFailureAsync(request, record, problem, ct);
@@ -154,6 +150,8 @@ internal sealed class FencingCoordinator(
             if (hasOutlasted)
             {
                 record.Shots.Add(WatchdogWait(level, record.Took));
+                await power.Ended();
+                NoteLateRequest(request);
             }
             else if (request.TakeOver is { } takeOver)
             {
@@ -161,7 +159,7 @@ internal sealed class FencingCoordinator(
             }
 
             await recorder.RecordProofAsync(request, level, record.Took, hasOutlasted ? null : switching, ct);
-            if (level.FencingLevel.PowerOn || isBooting || IsOnlyToReboot(snapshot, request, level))
+            if (PowerOnPolicy.IsDue(snapshot, request, level.FencingLevel, isBooting, wasOn: switching is not null))
             {
                 await levels.GivePowerAsync(snapshot, node, level, request.Authority, record.Shots, ct);
                 await recorder.RecordPowerOnAsync(record, level, ct);
@@ -178,20 +176,12 @@ internal sealed class FencingCoordinator(
         }
     }
 
-    /// <summary>It was never heard, or has gone in the middle of its drain, as in a reboot that cannot wait.</summary>
-    private static bool MayBeBooting(ClusterSnapshot snapshot, string node) =>
-        snapshot.Members.GetValueOrDefault(node) is { MayBeBooting: true }
-        || (snapshot.Find(Object.SpecOneofCase.Node, node) is { Node.Leave: true }
-            && snapshot.FencingLevelsOf(node).All(level => PowerDevices.AreAllOf(snapshot, level.FencingLevel)));
-
-    /// <summary>A port that is opened again would give what failed to stop its disks back.</summary>
-    private static bool IsOnlyToReboot(ClusterSnapshot snapshot, FencingRequest request, Object level)
+    private void NoteLateRequest(FencingRequest request)
     {
-        var isOfLeader = request.TakeOver is null || snapshot.InFlightFencings.ContainsKey(request.Node)
-            || snapshot.FenceResults.GetValueOrDefault(request.Node)?.Failures > 0;
-        var mayBeHealthy = request.Decision is FencingTurn { FollowsOutage: true }
-            || (isOfLeader && StopLadder.EndsInFencing(snapshot, request.Node));
-        return mayBeHealthy && PowerDevices.AreAllOf(snapshot, level.FencingLevel);
+        if (request.Decision is { HasLeftARequest: true })
+        {
+            late.Add(tracker.Current, request.Node);
+        }
     }
 
     /// <summary>

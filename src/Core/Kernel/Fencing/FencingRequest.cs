@@ -11,6 +11,9 @@ internal sealed record FencingRequest(string Node, string Reason, LeaderToken Au
     /// <summary>Whether the other is still lost; asked before each attempt.</summary>
     public Func<bool>? IsWanted { get; init; }
 
+    /// <summary>Whether a person has asked for it, while there was no quorum to record that.</summary>
+    public bool IsOfPerson { get; init; }
+
     /// <summary>Whether the devices are asked and switch nothing.</summary>
     public bool OnlyAsks { get; init; }
 

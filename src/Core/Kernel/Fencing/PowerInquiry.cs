@@ -75,7 +75,8 @@ internal sealed class PowerInquiry(FenceDeviceClient devices, DeviceCredibility 
             .TakeWhile(level => level.FencingLevel.Devices.All(step => answers.Of(step) != Power.On));
         return levels.FirstOrDefault(level => level.FencingLevel.Devices.All(step =>
             answers.Of(step) == Power.Off && FenceTrust.IsEarned(snapshot, node, step)
-            && FencingLevels.SwitchesPower(snapshot, node, step)));
+            && FencingLevels.SwitchesPower(snapshot, node, step)
+            && !snapshot.Agents.OfFenceAgent(FenceTrust.SpecOf(snapshot, step).Agent).CallsSuspendedOff));
     }
 
     /// <summary>Asks all devices of a level now; returns the answer that counts, and whose it is.</summary>

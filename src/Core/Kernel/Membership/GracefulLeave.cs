@@ -13,21 +13,36 @@ namespace Microkernel.Kernel.Membership;
 /// none is left, it records that it has left, and is not fenced.
 /// </summary>
 internal sealed partial class GracefulLeave(
-    IQuorum quorum, LocalResources local, NodeIdentity self, TimeProvider time, ILogger<GracefulLeave> logger)
-    : Controller, IReportSource
+    IQuorum quorum, LocalResources local, PendingLeave pending, NodeIdentity self, TimeProvider time,
+    ILogger<GracefulLeave> logger) : Controller, IReportSource
 {
     /// <summary>What was dispatched before the leader knew of the request has begun by then, and shows.</summary>
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(1);
 
     private long? _emptySince;
+    private Shutdown _shutdown;
 
-    /// <summary><see cref="HasLeft"/> changed.</summary>
+    /// <summary><see cref="HasLeft"/> or the announcement has changed.</summary>
     public event Action? Changed;
 
     /// <summary>Whether this node runs nothing and will start nothing until it joins again.</summary>
     public bool HasLeft { get; private set; }
 
-    public void AddTo(NodeReport report) => report.Left = HasLeft;
+    public void AddTo(NodeReport report)
+    {
+        report.Left = HasLeft;
+        report.Shutdown = _shutdown;
+    }
+
+    /// <summary>Reports how this host is about to go, for as long as the node is to leave.</summary>
+    public void Announce(Shutdown shutdown)
+    {
+        if (_shutdown != shutdown)
+        {
+            _shutdown = shutdown;
+            Changed?.Invoke();
+        }
+    }
 
     public override TimeSpan RetryInterval => Quiet;
 
@@ -39,6 +54,11 @@ internal sealed partial class GracefulLeave(
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
+        if (!IsWantedOf(pending.Snapshot, self.Node))
+        {
+            Announce(Shutdown.Unspecified);
+        }
+
         if (!IsWantedOf(snapshot, self.Node) || local.MaybeActive().Count > 0 || GroupsOf(snapshot, self.Node).Any()
             || (!HasLeft && !IsProbed(snapshot)))
         {

@@ -203,9 +203,13 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
     private MemberTransition Joined(string reason) =>
         new(MemberEvent.Joined, reason) { Incarnation = node.Report!.Incarnation };
 
-    /// <summary>Without startup fencing, a node whose core has never reported is waited for.</summary>
+    /// <summary>
+    /// Without startup fencing, a node whose core has never reported is waited for. So is one that only a backup calls
+    /// a witness, which may have become a host since, and cannot be fenced.
+    /// </summary>
     private MemberTransition? Lost(string reason) =>
-        node.IsWitness ? new(MemberEvent.Left, $"{reason}; a witness runs nothing")
+        node.IsWitness && StoreHistory.IsUnmet(node.Member) ? null
+        : node.IsWitness ? new(MemberEvent.Left, $"{reason}; a witness runs nothing")
         : IsNeverSeen && !Snapshot.Cluster.StartupFencing ? null
         : ShutdownGracePeriod.WaitFor(input, node) is { } wait ? new(MemberEvent.Awaited, wait)
         : new(MemberEvent.Lost, reason) { MayBeBooting = MayBeBooting };

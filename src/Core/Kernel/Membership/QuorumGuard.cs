@@ -23,6 +23,8 @@ internal sealed partial class QuorumGuard(
     private PauseAwareStopwatch? _lost;
     private bool _isReported;
 
+    private TimeSpan Timeout => QuorumLossPolicy.TimeoutOf(pendingLeave.Snapshot, self.Node, lease.Standing);
+
     public override void Watch(Triggers on) => on.Quorum();
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
@@ -35,7 +37,7 @@ internal sealed partial class QuorumGuard(
         }
 
         _lost ??= new PauseAwareStopwatch(time, PollInterval);
-        var timeout = QuorumLossPolicy.TimeoutOf(pendingLeave.Snapshot, self.Node, lease.Standing);
+        var timeout = Timeout;
         // One of two that takes over is the only voter a moment before it has its quorum: its wait must not count then.
         if (timeout == TimeSpan.MaxValue)
         {
@@ -67,7 +69,8 @@ internal sealed partial class QuorumGuard(
     /// <summary>Ends what must not continue, one after the other: how each ends decides what may follow.</summary>
     private async Task StopAllAsync(CancellationToken ct)
     {
-        while (!ct.IsCancellationRequested && !quorum.HasQuorum && NextAction() is { } request)
+        while (!ct.IsCancellationRequested && !quorum.HasQuorum && Timeout != TimeSpan.MaxValue
+            && NextAction() is { } request)
         {
             try
             {

@@ -26,10 +26,9 @@ internal static class QuorumLossPolicy
 
     private static TimeSpan UsualTimeout(ClusterSnapshot snapshot, string node, TwoNodeState state)
     {
-        // Either it has the lease, or its watchdog resets it.
         if (state is TwoNodeState.HoldsLease or TwoNodeState.NeedsLease)
         {
-            return TimeSpan.MaxValue;
+            return state == TwoNodeState.NeedsLease ? LeaselessRestart.DelayOf(snapshot, node) : TimeSpan.MaxValue;
         }
 
         // One of two loses its quorum whenever the other fails, and nobody else would run what it stops.

@@ -110,7 +110,7 @@ internal static class TakeoverPolicy
     /// <summary>Says what an operator has done so that no node continues alone by itself; null where nothing.</summary>
     public static string? Restraint(TakeoverInput input) =>
         !input.Snapshot.Cluster.FencingEnabled ? "fencing is switched off"
-            : FencingHold.HoldsFencing(input.Snapshot, input.Other) ? "maintenance holds the fencing back"
+            : FencingHold.HoldsFencing(input.Snapshot, input.Other) && MayWait(input) ? "maintenance holds the fencing back"
             : null;
 
     /// <summary>Whether the other is silent during a maintenance, and this node could continue if it is off.</summary>
@@ -170,6 +170,11 @@ internal static class TakeoverPolicy
         TimeSpan? outageEnd = look.Reach == DeviceReach.Regained ? look.Missed : null;
         return turns.Next(look.Missed + earliest, look.Elapsed, outageEnd);
     }
+
+    /// <summary>A service in maintenance is no reason to stop the others for want of a quorum.</summary>
+    private static bool MayWait(TakeoverInput input) => input.Snapshot.IsInMaintenance(input.Other)
+        || input.Standing != TwoNodeState.Unarbitrated
+        || QuorumLossPolicy.TimeoutOf(input.Snapshot, input.Self, input.Standing) == TimeSpan.MaxValue;
 
     /// <summary>The other does not fence a node in maintenance, which would thus win every cut.</summary>
     private static bool CouldStartNothing(TakeoverInput input) =>

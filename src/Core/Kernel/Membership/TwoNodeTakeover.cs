@@ -76,7 +76,7 @@ internal sealed partial class TwoNodeTakeover(
     /// <summary>Fences the other of two because it is asked for, unless there is a quorum that can do so.</summary>
     /// <remarks>A request that arrives while the two are apart expires when they meet again.</remarks>
     /// <exception cref="RpcException">ABORTED: it was not verified off. FAILED_PRECONDITION: it expired.</exception>
-    public async Task FenceAsync(string node, string reason, CancellationToken ct)
+    public async Task FenceAsync(string node, string reason, bool isOfPerson, CancellationToken ct)
     {
         // A quorum outlasts its network by a moment. A request that is written then would strike after the outage.
         var contact = IsWholePair ? writer.ReadBarrierAsync(ct) : Task.CompletedTask;
@@ -86,12 +86,9 @@ internal sealed partial class TwoNodeTakeover(
             ct.ThrowIfCancellationRequested();
         }
 
-        if (Observe() is { Status.HasQuorum: false, Evidence.IsSilent: true } input && input.Other == node
-            && !input.Status.Voters.Contains(input.Status.Id))
+        if (Observe()?.Other == node)
         {
-            throw new RpcException(new Status(StatusCode.FailedPrecondition,
-                $"{self.Node} has no vote, so it cannot fence {node}. Bring that back, or see that it is off and run: "
-                + "mkctl recover --i-know-the-others-are-off"));
+            RequireVote();
         }
 
         if (!CanContinueWithout(node))
@@ -99,7 +96,7 @@ internal sealed partial class TwoNodeTakeover(
             return;
         }
 
-        await FenceAloneAsync(node, reason, ct);
+        await FenceAloneAsync(node, reason, isOfPerson, ct);
         if (IsWholePair)
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
@@ -107,7 +104,20 @@ internal sealed partial class TwoNodeTakeover(
         }
     }
 
-    private async Task FenceAloneAsync(string node, string reason, CancellationToken ct)
+    /// <summary>Names the way out for one of two that had given up its vote when the other fell silent.</summary>
+    /// <exception cref="RpcException">FAILED_PRECONDITION: that is so.</exception>
+    public void RequireVote()
+    {
+        if (Observe() is { Status.HasQuorum: false, Evidence.IsSilent: true, Other: var other } input
+            && !input.Status.Voters.Contains(input.Status.Id))
+        {
+            throw new RpcException(new Status(StatusCode.FailedPrecondition,
+                $"{self.Node} has no vote, and may lack the last changes of {other}, which does not answer. Bring that "
+                + "back, or see that it is off and run: mkctl recover --i-know-the-others-are-off"));
+        }
+    }
+
+    private async Task FenceAloneAsync(string node, string reason, bool isOfPerson, CancellationToken ct)
     {
         while (CanContinueWithout(node)
             && (fencing.IsBeingFenced(node) || lease is { Standing: TwoNodeState.NeedsLease, Refusal: "" }))
@@ -126,7 +136,7 @@ internal sealed partial class TwoNodeTakeover(
         }
 
         // Once the node is off, this one must continue, whether or not the caller still waits.
-        var problem = await TryAsync(node, reason, () => CanContinueWithout(node), CancellationToken.None);
+        var problem = await TryAsync(node, reason, () => CanContinueWithout(node), isOfPerson, CancellationToken.None);
         if (problem is not null && !raft.Status.HasQuorum)
         {
             throw new RpcException(new Status(StatusCode.Aborted, $"{node} could not be verified off: {problem}"));
@@ -273,7 +283,7 @@ internal sealed partial class TwoNodeTakeover(
             events.Record(MembershipEvents.Silent(node, time.GetElapsedTime(last)));
         }
 
-        if (await TryAsync(node, reason, () => Loss() is not null, ct) is not { } problem
+        if (await TryAsync(node, reason, () => Loss() is not null, isOfPerson: false, ct) is not { } problem
             || _lastTurn is { HasExpired: true })
         {
             return;
@@ -290,7 +300,8 @@ internal sealed partial class TwoNodeTakeover(
         _failure is null || time.GetElapsedTime(_failure.At) >= _failure.Wait
         || (_lastTurn is { } turn && (turn.HasExpired || await turn.IsDeviceBackAsync(tracker.Current, ct)));
 
-    private async Task<string?> TryAsync(string node, string reason, Func<bool> isWanted, CancellationToken ct)
+    private async Task<string?> TryAsync(
+        string node, string reason, Func<bool> isWanted, bool isOfPerson, CancellationToken ct)
     {
         if (Observe() is not { } input)
         {
@@ -318,7 +329,8 @@ internal sealed partial class TwoNodeTakeover(
                 {
                     IsWanted = IsWanted,
                     TakeOver = VerifiedAsync,
-                    Decision = _lastTurn,
+                    IsOfPerson = isOfPerson,
+                    Decision = _lastTurn ?? new FencingDecision(IsWanted, time),
                     UsesPower = input.Status.MayTakeOver,
                     OutlastWatchdog = input.MayOutlastWatchdog
                         ? end => arbitrated.OutlastWatchdogAsync(() => !raft.Status.HasQuorum, end)

@@ -10,8 +10,8 @@ namespace Microkernel.Kernel.Membership;
 
 /// <summary>On the leader, gives and takes votes as <see cref="VoterPolicy"/> says.</summary>
 internal sealed partial class VoterReconciler(
-    IRaftMember raft, IQuorum quorum, FencingCoordinator fencing, EventRecorder events, ILogger<VoterReconciler> logger)
-    : Controller(minInterval: TimeSpan.FromMilliseconds(200))
+    IRaftMember raft, IQuorum quorum, FencingCoordinator fencing, EventRecorder events, NodeIdentity self,
+    ILogger<VoterReconciler> logger) : Controller(minInterval: TimeSpan.FromMilliseconds(200))
 {
     /// <summary>No event says that a fencing has ended or that a voter answers again.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
@@ -32,8 +32,18 @@ internal sealed partial class VoterReconciler(
             .OrderBy(member => snapshot.Find(Object.SpecOneofCase.Node, member.Name)?.Node.Id ?? member.Id).ToList();
         var nodes = members.ConvertAll(member => Describe(member, status, snapshot));
         var wanted = ClusterSize.VotersOf(snapshot, nodes.Count);
-        if (_settled is { } before && wanted == before.Wanted && nodes.SequenceEqual(before.Nodes)
-            || VoterPolicy.Next(nodes, wanted) is not { } change)
+        var heir = VoteHeir.Of(snapshot, self.Node, quorum);
+        if (heir is not null && quorum.Votes(heir))
+        {
+            await quorum.HandOverAsync(heir, ct);
+            return PollInterval;
+        }
+
+        var isSettled = _settled is { } before && wanted == before.Wanted && nodes.SequenceEqual(before.Nodes);
+        var change = nodes.Exists(node => node.Name == heir && node.Answers)
+            ? new VoterChange(heir, [], $"{self.Node} shuts down")
+            : isSettled ? null : VoterPolicy.Next(nodes, wanted);
+        if (change is null)
         {
             _settled = (nodes, wanted);
             return nodes.Count(node => node.Votes) == wanted && !nodes.Exists(node => fencing.IsUnderWay(node.Name))

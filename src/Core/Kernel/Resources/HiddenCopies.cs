@@ -60,7 +60,12 @@ internal sealed class HiddenCopies(LocalFiles files, HostClaims claims, ClusterT
             stop));
     }
 
-    /// <summary>The same with stand-ins for the declared Files that are not in place.</summary>
+    /// <summary>Has the parameters that name changed Files name their earlier contents; null if none does.</summary>
+    public Task<ResourceDefinition?> WithEarlierFilesAsync(ResourceDefinition started) => files.WithStandInsAsync(
+        started, [.. files.EarlierOf(started, claims.ReplacedSecrets(tracker.Current, started.InstanceName))],
+        evenIfInPlace: true);
+
+    /// <summary>Probes with stand-ins for the declared Files that are not in place.</summary>
     public async Task<ExecuteResponse?> FindDeclaredAsync(ResourceDefinition definition, Call probe, Call? stop = null)
     {
         var standIn = await files.WithStandInsAsync(definition);

@@ -184,7 +184,13 @@ internal sealed partial class ResourceRunner(
         var timeout = ActionTimeouts.WithAdvice(
             tracker.Current, resource, Order.Probe, monitor.Timeout, metadata.AdviceOf(started.Agent, Order.Probe));
         var role = !started.IsPromotable ? null : record.Promoted ? "Promoted" : "Unpromoted";
-        return (started, await OrWithStandInsAsync(await RunAsync(started, ""), started, RunAsync));
+        var response = await OrWithStandInsAsync(await RunAsync(started, ""), started, RunAsync);
+        // Until its restart, a service still has the port that it was started with.
+        return response.Outcome is not (Outcome.Ok or Outcome.TimedOut)
+            && await hidden.WithEarlierFilesAsync(started) is { } earlier
+            && await RunAsync(earlier, "") is { Outcome: Outcome.Ok } found
+                ? (started, found)
+                : (started, response);
 
         Task<ExecuteResponse> RunAsync(ResourceDefinition definition, string name) =>
             agents.CallAsync(definition, MonitorCalls.Of(monitor, timeout, role), TimeSpan.Zero, ct, givesWay);

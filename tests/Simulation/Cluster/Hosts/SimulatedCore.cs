@@ -86,7 +86,7 @@ internal sealed class SimulatedCore
         services.AddSingleton(world.Loggers(host.Name)).AddSingleton(typeof(ILogger<>), typeof(Logger<>));
         Tls = world.Tls is null ? null : TlsIdentity.Load(options.TlsFiles, time);
         CoreServices.Add(services, options, identity, Tls is null ? null : new(Tls, Cluster, world.Tls!.Metrics), time);
-        CoreServices.AddRaft(services);
+        CoreServices.AddRaft(services.AddSingleton<ICoreRestart>(host));
         // The simulation does not carry this question; RestoreTests puts it to real cores.
         services.AddSingleton<SupersessionCheck>((_, _, _, _) => Task.FromResult<string?>(null));
         if (world.Misreading.Mistake == PlantedMistake.UnfitLeaderStays)

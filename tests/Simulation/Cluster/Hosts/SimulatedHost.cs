@@ -2,13 +2,15 @@ using Microkernel.Api.StatusReporting;
 using Microkernel.Core.Drivers;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.Membership;
+using Microkernel.Kernel.SelfFencing;
 using Simulation.Cluster.Faults;
 using Simulation.Members;
 
 namespace Simulation.Cluster.Hosts;
 
 /// <summary>One machine: its power, what is really active on it, and the processes of the cluster manager.</summary>
-internal sealed class SimulatedHost
+internal sealed class SimulatedHost : ICoreRestart
 {
     private readonly ClusterWorld _world;
     private readonly List<DriverKind> _kinds;
@@ -184,6 +186,20 @@ internal sealed class SimulatedHost
     {
         Core?.Stop();
         After(500, KillCore);
+    }
+
+    public void BeginAsAfterBoot(string reason)
+    {
+        _world.Tell(Name, reason);
+        Member.WasOff = true;
+        Member.Meeting = null;
+        var core = Core!;
+        core.Stop();
+        After(_world.Random.Next(2000), () => core.Process.Do(() =>
+        {
+            _ = core.Get<WatchdogFeeder>().StopAsync(CancellationToken.None);
+            After(100, KillCore);
+        }));
     }
 
     /// <summary>Ends the driver as SIGKILL does; it is started again a moment later.</summary>

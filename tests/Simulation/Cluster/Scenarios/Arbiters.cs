@@ -60,7 +60,7 @@ internal static class Arbiters
 
         script.Within(TakeoverSeconds, () => RunsAll(winner));
         script.Throughout(120, () => RunsAll(winner) && loser.Active.Count == 0);
-        Expect(winner.Boots == 1 && loser.Boots == 2);
+        Expect(winner.Boots == 1);
         script.Heal();
         Rejoin(script, loser);
     }
@@ -74,7 +74,7 @@ internal static class Arbiters
         script.Isolate(busy);
 
         script.Within(TakeoverSeconds, () => RunsAll(other));
-        Expect(other.Boots == 1 && busy.Boots == 2);
+        Expect(other.Boots == 1);
     }
 
     [Scenario(2, Hazards.Watchdog)]
@@ -102,6 +102,33 @@ internal static class Arbiters
     }
 
     [Scenario(2, Hazards.Watchdog)]
+    public static void Switch_Restarts_NobodyIsResetOrFenced(Script script)
+    {
+        var (winner, loser) = ByWeight(script);
+        var kept = winner.Active.ToList();
+
+        script.Isolate(loser);
+        script.Throughout(script.World.HazardRandom.Next(20, 120), () => kept.All(winner.Active.Contains));
+        script.Heal();
+        script.World.Moods.Power = PowerMood.Well;
+
+        script.Settle();
+        script.Throughout(90, () => script.AllRuns && winner.Boots + loser.Boots == 2);
+    }
+
+    [Scenario(2, Hazards.Watchdog)]
+    public static void Loser_IsToldThatTheWinnerIsOff_KnowsThatItMayLackChanges(Script script)
+    {
+        var (winner, loser) = ByWeight(script);
+        script.Isolate(loser);
+        script.Within(TakeoverSeconds, () => RunsAll(winner));
+        Break(winner);
+        script.Wait(20);
+
+        Expect(script.Recover(loser).MayDropChanges);
+    }
+
+    [Scenario(2, Hazards.Watchdog)]
     public static void Network_IsCutForFiveSeconds_NobodyIsReset(Script script)
     {
         var (a, b) = Pair(script);
@@ -114,11 +141,12 @@ internal static class Arbiters
     }
 
     [Scenario(2, Hazards.Watchdog)]
-    public static void Winner_LosesItsPowerBeforeItTakesOver_TheOtherStartsAfterItsReset(Script script)
+    public static void Winner_LosesItsPowerBeforeItTakesOver_TheOtherStartsAgain(Script script)
     {
         var (winner, loser) = ByWeight(script);
         script.Isolate(loser);
-        script.Within(50, () => loser.Boots == 2);
+        script.Within(50, () => loser.Active.Count == 0);
+        script.Wait(10);
 
         Break(winner);
 

@@ -13,9 +13,7 @@ internal static class RestoreFindings
     private static readonly string[] Codes =
         ["MK-UNDECLARED", "MK-RESOURCE-MULTIPLE", "MK-GATEWAY-HELD", "MK-SUPERSEDED", "MK-DRIVER-MISSING", FileDiffers];
 
-    /// <summary>A silent witness counts as offline, but may have become a host since the backup.</summary>
-    public static bool IsUnknown(NodeStatus node) =>
-        node is not ({ State: NodeState.Online } or { State: NodeState.Offline, Witness: false });
+    public static bool IsUnknown(NodeStatus node) => node.State is not (NodeState.Online or NodeState.Offline);
 
     public static void Show(CommandSession session, GetStatusResponse status, GetPlanResponse plan)
     {
@@ -53,8 +51,8 @@ internal static class RestoreFindings
         { State: NodeState.Online, Standby: true } => new Cell("online, but declared in standby", Tone.Warning),
         { State: NodeState.Online } => "online",
         { State: NodeState.Joining } => new Cell("not probed yet", Tone.Warning),
-        { Witness: true } => new Cell("has not reported; as a witness, it will not be fenced", Tone.Warning),
         { State: NodeState.Offline } => "offline",
+        { Witness: true } => new Cell("has not reported; a witness is not fenced, so switch it off", Tone.Warning),
         _ => new Cell("has not reported; it must be fenced before anything starts", Tone.Warning),
     };
 

@@ -16,8 +16,8 @@ internal sealed class ResumeCommand : ClusterCommand
 
     private readonly Option<string[]> _without = new("--without")
     {
-        Description = "Continue although this node has not reported. A host is fenced; a witness is assumed to run "
-            + "nothing. May be given several times.",
+        Description = "Continue although this node has not reported. A host is fenced; of a witness, you confirm "
+            + "that it is off. May be given several times.",
         HelpName = "NODE",
     };
 
@@ -89,6 +89,15 @@ internal sealed class ResumeCommand : ClusterCommand
         if (!session.Value(_yes) && !Confirmation.Confirms(session, "Let the cluster act? [y/N] ", "y", "--yes"))
         {
             throw new CommandFailure(ExitCodes.Refused, "The cluster stays in maintenance.");
+        }
+
+        foreach (var witness in silent.Where(node => node.Witness))
+        {
+            await session.CallAsync(
+                $"Confirming that {witness.Name} is off",
+                (invoker, options) => new OperationService.OperationServiceClient(invoker).ConfirmFencedAsync(
+                    new() { Node = witness.Name }, options),
+                cancellation);
         }
 
         await ChangeCommand.ApplyAsync(

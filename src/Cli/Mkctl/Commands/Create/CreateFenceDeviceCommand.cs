@@ -88,6 +88,7 @@ internal sealed class CreateFenceDeviceCommand : CreateCommand
                     Node = node,
                     Level = last + 1,
                     Devices = { new FencingStep { Device = device } },
+                    PowerOnAfterFailure = true,
                 },
             }
             : throw CommandFailure.Usage("--node", node, $"a node with fewer than {LevelMax} fencing levels");

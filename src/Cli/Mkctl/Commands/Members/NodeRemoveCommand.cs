@@ -115,7 +115,7 @@ internal sealed class NodeRemoveCommand : ClusterCommand
 
         session.Print(
             new RemoveNodeResponse(), [$"Node/{node}"],
-            () => session.Out.WriteLine($"{node} is out of the cluster. Stop microkerneld and its drivers there."));
+            () => session.Out.WriteLine($"{node} is out of the cluster. Disable microkerneld and its drivers there."));
         return ExitCodes.Ok;
     }
 

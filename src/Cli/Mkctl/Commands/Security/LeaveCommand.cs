@@ -35,7 +35,7 @@ internal sealed class LeaveCommand : ClusterCommand
             cancellation);
         session.Print(
             answer, [$"Node/{node}"],
-            () => session.Out.WriteLine($"{node} has left. Stop microkerneld and its drivers there."));
+            () => session.Out.WriteLine($"{node} has left. Disable microkerneld and its drivers there."));
         return ExitCodes.Ok;
     }
 }
