@@ -8,9 +8,11 @@ namespace Microkernel.Import;
 /// </summary>
 internal static class BootOrdering
 {
+    public static readonly string[] Guests = ["xen:domain", "ocf:heartbeat:Xen", "ocf:heartbeat:VirtualDomain"];
+
     /// <summary>Agents of what lies on whole disks.</summary>
     public static readonly string[] OnDisks =
-        ["ocf:heartbeat:LVM", "ocf:heartbeat:LVM-activate", "ocf:heartbeat:Filesystem"];
+        ["ocf:heartbeat:LVM", "ocf:heartbeat:LVM-activate", "ocf:heartbeat:Filesystem", .. Guests];
 
     /// <summary>
     /// Puts something before all that has one of the agents. It need not succeed: nobody knows what lies on what.

@@ -7,14 +7,18 @@ public static class DiskUsers
 {
     /// <summary>Returns each resource that names a DRBD device, with the resources that may provide it.</summary>
     public static IEnumerable<(V1.Object User, string Device, IReadOnlyList<V1.Object> Disks)> Find(
-        IEnumerable<V1.Object> objects)
+        IEnumerable<V1.Object> objects) => Find(objects, new StorageLayers());
+
+    /// <summary>The same, also through the layers in between.</summary>
+    internal static IEnumerable<(V1.Object User, string Device, IReadOnlyList<V1.Object> Disks)> Find(
+        IEnumerable<V1.Object> objects, StorageLayers layers)
     {
         var resources = objects.Where(one => one.Resource is not null).ToList();
         var disks = resources.FindAll(one => NameOf(one.Resource) is not null);
         var withUnknownDevices = disks.FindAll(disk => !DevicesOf(disk.Resource).Any());
         foreach (var user in resources.Where(one => NameOf(one.Resource) is null))
         {
-            foreach (var device in user.Resource.Parameters.Values.Where(IsDevice).Distinct())
+            foreach (var device in layers.Below(user.Resource).Where(IsDevice))
             {
                 var known = disks.FindAll(disk => Provides(disk.Resource, device));
                 yield return (user, device, known.Count > 0 ? known : withUnknownDevices);

@@ -44,6 +44,8 @@ internal sealed class ImportContext
     /// <summary>Gets the addresses of host names.</summary>
     public HostAddresses Hosts { get; } = new();
 
+    public StorageLayers Layers { get; } = new();
+
     /// <summary>Gets the replicated disks known so far, by the names of their DRBD resources.</summary>
     public Dictionary<string, NativeResource> Disks { get; } = new(StringComparer.Ordinal);
 

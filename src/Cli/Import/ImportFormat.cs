@@ -78,6 +78,9 @@ public enum ImportFormat
     /// <summary>ietd.conf(5) of the iSCSI Enterprise Target, and the access lists beside it.</summary>
     IetdConf = 34,
 
+    /// <summary>A volume group in /etc/lvm/backup, as vgcfgbackup(8) writes it.</summary>
+    VolumeGroup = 35,
+
     /// <summary>Several files, of one format or many.</summary>
     Several = 99,
 }

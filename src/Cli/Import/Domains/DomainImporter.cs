@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microkernel.Import.Sources;
 using static Microkernel.Import.ImportSeverity;
 
@@ -6,14 +7,20 @@ namespace Microkernel.Import.Domains;
 /// <summary>
 /// Virtual machines that a file of Xen or libvirt describes: a Resource that starts it from that file.
 /// </summary>
-internal static class DomainImporter
+internal static partial class DomainImporter
 {
     public static SourceElement ReadXen(ReadOnlyMemory<byte> content, SourceFile file)
     {
         var root = new SourceElement(file.Name, 1, 1, SourceStyle.Assignments) { IsHandled = true };
-        var name = SourceText.Decode(content).Split('\n').Select(l => l.Split('=', 2))
+        var lines = SourceText.Decode(content).Split('\n');
+        var name = lines.Select(l => l.Split('=', 2))
             .FirstOrDefault(p => p.Length == 2 && p[0].Trim() == "name")?[1].Trim(' ', '\t', '\r', '"', '\'', ';');
         root.Add(new SourceAttribute(root, "name", name ?? Path.GetFileNameWithoutExtension(file.Name), 1, 1));
+        foreach (var disk in lines.SelectMany(line => XenDiskPattern().Matches(line.Split('#')[0])))
+        {
+            root.Add(new SourceAttribute(root, "dev", disk.Value.Replace("drbd:", "/dev/drbd/by-res/"), 1, 1));
+        }
+
         return root;
     }
 
@@ -36,6 +43,7 @@ internal static class DomainImporter
             var root = same.First();
             var name = nameOf(root) is { Length: > 0 } said ? said : Path.GetFileNameWithoutExtension(same.Key);
             same.ToList().ForEach(r => r.TakeWhole());
+            context.Layers.Add(same.Key, same.SelectMany(DevicesIn));
             var runs = context.Drafts.FirstOrDefault(
                 d => d.Object.Resource?.Parameters.Values.Contains(same.Key) == true);
             if (runs is not null)
@@ -58,6 +66,13 @@ internal static class DomainImporter
                 resource.Draft);
         }
     }
+
+    private static IEnumerable<string> DevicesIn(SourceElement element) =>
+        element.Attributes.Where(a => a.Name is "dev" or "file").Select(a => a.Value)
+            .Concat(element.Children.SelectMany(DevicesIn));
+
+    [GeneratedRegex(@"(/dev/|\bdrbd:)[\w+./:-]+")]
+    private static partial Regex XenDiskPattern();
 
     // Where the file is on its host.
     private static string PathOf(SourceFile file)

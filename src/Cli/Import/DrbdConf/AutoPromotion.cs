@@ -8,15 +8,15 @@ internal static class AutoPromotion
 {
     public static void TieUsers(ImportContext context)
     {
-        var uses = DiskUsers.Find(context.Drafts.Select(draft => draft.Object)).ToList();
-        foreach (var disk in context.Disks.Values.Where(disk => disk.IsNew))
+        var uses = DiskUsers.Find(context.Drafts.Select(draft => draft.Object), context.Layers).ToList();
+        var disks = context.Disks.Values.Where(disk => disk.IsNew && !IsBelowLockManager(disk, context)).ToList();
+        if (disks.Count > 0)
         {
-            var isBelowLockManager = context.LockManager is not null && disk.Clone.Promotable is { Max: 2 };
-            if (isBelowLockManager)
-            {
-                continue;
-            }
+            AskForMissingFiles(context);
+        }
 
+        foreach (var disk in disks)
+        {
             var users = uses.Where(use => use.Disks is [var only] && only.Name() == disk.Name)
                 .Select(use => GroupOrSelf(use.User, context)).Distinct().ToList();
             foreach (var user in users)
@@ -35,6 +35,22 @@ internal static class AutoPromotion
                     ChangedMeaning, disk.Draft.Source, disk.Title,
                     "no resource is tied to it; whatever lies on it needs a Colocation with its promoted role, and an"
                         + " Order");
+            }
+        }
+    }
+
+    private static bool IsBelowLockManager(NativeResource disk, ImportContext context) =>
+        context.LockManager is not null && disk.Clone.Promotable is { Max: 2 };
+
+    private static void AskForMissingFiles(ImportContext context)
+    {
+        foreach (var user in context.Drafts)
+        {
+            if (user.Object.Resource is { } spec && context.Layers.MissingFor(spec) is { } file)
+            {
+                context.Say(
+                    ChangedMeaning, user.Source, user.Object.Title(),
+                    $"if it lies on a DRBD disk, nothing ties it to that; import {file} too, which tells", user);
             }
         }
     }

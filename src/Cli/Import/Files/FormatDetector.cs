@@ -19,6 +19,7 @@ internal static partial class FormatDetector
     private static readonly (ImportFormat Format, Regex Line)[] Lines =
     [
         (ImportFormat.Hosts, HostsPattern()),
+        (ImportFormat.VolumeGroup, VolumeGroupPattern()),
         (ImportFormat.Keepalived, KeepalivedPattern()),
         (ImportFormat.TgtTargets, TgtPattern()),
         (ImportFormat.IetdConf, IetPattern()),
@@ -206,6 +207,9 @@ internal static partial class FormatDetector
 
     [GeneratedRegex(@"^((\d{1,3}\.){3}\d{1,3}|[0-9A-Fa-f]*:[0-9A-Fa-f:.]+)([ \t]+[A-Za-z0-9][\w.-]*)+[ \t]*(#.*)?$")]
     private static partial Regex HostsPattern();
+
+    [GeneratedRegex("^contents = \"Text Format Volume Group\"")]
+    private static partial Regex VolumeGroupPattern();
 
     [GeneratedRegex(
         @"^ *ha_cluster_(cluster_(name|properties)|node_options|resource_\w+|constraints_\w+|stonith_levels):",

@@ -139,16 +139,23 @@ internal static class SourceFormats
             ElementLoss = UnsupportedDrbdSettings.OfElement,
             AttributeLoss = UnsupportedDrbdSettings.OfAttribute,
         },
+        new SourceFormat(ImportFormat.VolumeGroup)
+        {
+            Title = "/etc/lvm/backup/*",
+            Read = StorageLayers.ReadVolumeGroup,
+            Import = (roots, context) => context.Layers.AddVolumeGroups(roots, context),
+            IsEachHostsOwn = true,
+        },
         new SourceFormat(ImportFormat.XenDomain)
         {
-            Title = "virtual machines of Xen (name = ...)",
+            Title = "guests of Xen (name = ...)",
             Read = DomainImporter.ReadXen,
             Import = DomainImporter.ImportXen,
             IsEachHostsOwn = true,
         },
         new SourceFormat(ImportFormat.LibvirtDomain)
         {
-            Title = "virtual machines of libvirt (<domain>)",
+            Title = "guests of libvirt (<domain>)",
             Read = (content, _) => XmlTreeReader.Read(content, "domain"),
             Import = DomainImporter.ImportLibvirt,
             IsEachHostsOwn = true,
