@@ -8,7 +8,7 @@ using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Tests.Recipes;
 
-/// <summary>Each file in 0.2.0/ has a command line, and below it what that version's code declared for it.</summary>
+/// <summary>Each file in 0.2.0/ has a command line, and below it what that has declared since then.</summary>
 public class RecipeObjectsTests
 {
     private static readonly string Released = Path.Combine(Site.Folder, "0.2.0");

@@ -25,7 +25,7 @@ export const appliance: Recipe = {
     {
       name: "directory",
       label: "Directory",
-      help: "Where the files are on the nodes, and what clients mount.",
+      help: "Where the nodes mount the files. Clients mount ADDRESS:/, and see its subdirectory export.",
       placeholder: "/srv/files",
       when: isNfs,
     },
@@ -57,7 +57,7 @@ export const appliance: Recipe = {
   needs: (values) => [
     ...missingDriver("iscsi"),
     ...missingDriver("md"),
-    `Each node runs iscsid${isNfs(values) ? " and the NFS server: open-iscsi and nfs-kernel-server" : ": open-iscsi"} in Debian.`,
+    `Each node runs iscsid${isNfs(values) ? ", and has nfs-kernel-server with its units masked" : ""}. Debian has iscsid in open-iscsi.`,
   ],
   result: ({ name }) => ["group", name!],
 };

@@ -1,5 +1,5 @@
-using System.Globalization;
 using Microkernel.V1;
+using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Workflows.Recipes;
 
@@ -22,8 +22,13 @@ internal static class NewAppliance
         var directory = DirectoryOf(recipe);
         var objects = new StorageAppliance(
             recipe.Name, RecipeHosts.Check(recipe.Hosts, all, DisksMax), $"{address}", prefix,
-            recipe.Clients, directory, FreeFileSystemId(all), password).Objects();
+            recipe.Clients, directory, password).Objects();
         NewNames.Require(all, objects.Reverse());
+        if (directory is not null)
+        {
+            VolumeExport.RequireFreeNfsServer(all, "clients");
+        }
+
         return objects;
     }
 
@@ -35,10 +40,4 @@ internal static class NewAppliance
         { Directory: ['/', ..] } => recipe.Directory,
         _ => throw Mistakes.Invalid("directory", recipe.Directory, "an absolute path"),
     };
-
-    private static int FreeFileSystemId(IEnumerable<V1.Object> all) => 1 + all
-        .Where(o => o.Resource?.Agent == "ocf:heartbeat:exportfs")
-        .Select(o => int.TryParse(
-            o.Resource.Parameters.GetValueOrDefault("fsid"), CultureInfo.InvariantCulture, out var id) ? id : 0)
-        .DefaultIfEmpty().Max();
 }

@@ -7,9 +7,6 @@ namespace Microkernel.Workflows.Recipes;
 /// <summary>The recipe for a volume, with its mount or export.</summary>
 internal static class NewVolume
 {
-    private static readonly string[] NfsAgents =
-        [VolumeExport.NfsAgent, "ocf:heartbeat:exportfs", "ocf:heartbeat:nfsserver"];
-
     public static V1.Object[] Expand(VolumeRecipe recipe, Storage storage)
     {
         var name = Storage.CheckName(recipe.Name);
@@ -26,11 +23,9 @@ internal static class NewVolume
             storage.RequireDriver("iscsi", storage.PoolNamed(recipe.Pool).Running);
         }
 
-        if (recipe.HasNfsClients && NfsAgents.SelectMany(storage.OfAgent).FirstOrDefault() is { } other)
+        if (recipe.HasNfsClients)
         {
-            throw Mistakes.Refused(
-                "nfs_clients", $"{other.Name()} already uses the hosts' NFS server",
-                "A host has only one. Put the files into a directory of that export.");
+            VolumeExport.RequireFreeNfsServer(storage.All, "nfs_clients");
         }
 
         return objects;

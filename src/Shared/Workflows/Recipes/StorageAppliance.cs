@@ -12,12 +12,11 @@ namespace Microkernel.Workflows.Recipes;
 /// <param name="Address">What clients use.</param>
 /// <param name="PrefixLength">Of that address's network; null: as the host has it.</param>
 /// <param name="Clients">Who may use it: NFS clients, or names of initiators.</param>
-/// <param name="Directory">What NFS exports; null for an iSCSI target.</param>
-/// <param name="FileSystemId">By which NFS clients know the export.</param>
+/// <param name="Directory">Where the file system for NFS is mounted; null for an iSCSI target.</param>
 /// <param name="Password">With which the hosts log in to each other's disks.</param>
 internal sealed record StorageAppliance(
     string Name, IReadOnlyList<(string Node, string Disk, string Portal)> Hosts, string Address, string? PrefixLength,
-    string Clients, string? Directory, int FileSystemId, string Password)
+    string Clients, string? Directory, string Password)
 {
     private const string User = "legs";
 
@@ -134,8 +133,7 @@ internal sealed record StorageAppliance(
                 "files", "ocf:heartbeat:Filesystem", ("device", Device), ("directory", Directory), ("fstype", "ext4"),
                 ("options", IsMirror ? "defaults" : "data=journal")),
             Resource(
-                "export", "ocf:heartbeat:exportfs", ("directory", Directory), ("clientspec", Clients),
-                ("options", "rw,sync"), ("fsid", $"{FileSystemId}"), ("unlock_on_stop", "true")),
+                "export", VolumeExport.NfsAgent, ("directory", Directory), ("clients", Clients), ("scope", Address)),
             address,
         ];
     }

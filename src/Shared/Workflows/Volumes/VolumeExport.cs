@@ -16,6 +16,19 @@ public sealed record VolumeExport(string Volume, IPAddress Address, string? Pref
         return new(volume, parsed, prefix);
     }
 
+    /// <exception cref="MistakeException">A resource uses the hosts' NFS server.</exception>
+    public static void RequireFreeNfsServer(IEnumerable<V1.Object> all, string field)
+    {
+        var other = all.FirstOrDefault(
+            one => one.Resource?.Agent is NfsAgent or "ocf:heartbeat:exportfs" or "ocf:heartbeat:nfsserver");
+        if (other is not null)
+        {
+            throw Mistakes.Refused(
+                field, $"{other.Name()} already uses the hosts' NFS server",
+                "A host has only one. Put the files into a directory of that export.");
+        }
+    }
+
     /// <summary>The address comes last, so that no client reaches a server that is not ready.</summary>
     public V1.Object[] Nfs(string directory, string clients) => Chain(
         StorageObjects.Mount(Volume, directory)[0],

@@ -19,8 +19,9 @@ internal sealed class Appliance(Cluster cluster, Host client, string[] nodes) : 
     private const string Initiator = "iqn.2026-01.example:writer";
 
     private const string Mount = $"""
-        mkdir -p /mnt/share && mount -t nfs -o vers=3,nolock,hard,timeo=50 10.1.4.150:/srv/files /mnt/share
+        mkdir -p /mnt/share && mount -t nfs4 -o timeo=50 10.1.4.150:/ /mnt/share
         ln -s /mnt/share/numbers {File}
+        flock {File} sleep infinity >/dev/null 2>>/run/host/log/errors </dev/null &
         """;
 
     private const string LogIn = $"""
@@ -33,9 +34,9 @@ internal sealed class Appliance(Cluster cluster, Host client, string[] nodes) : 
         ln -s /dev/disk/by-path/*files-lun-1 {File}
         """;
 
-    private const string Services = """
-        modprobe iscsi_tcp && iscsid
-        rpcbind && mount -t nfsd nfsd /proc/fs/nfsd && rpc.nfsd 2 && exec rpc.mountd --foreground
+    private const string Services = $"""
+        install -D -t /usr/lib/ocf/resource.d/microkernel {LabPaths.RepositoryOnHost}/packaging/ocf/nfs
+        modprobe iscsi_tcp && exec iscsid --foreground
         """;
 
     private const string ThirdFence = """
@@ -86,7 +87,7 @@ internal sealed class Appliance(Cluster cluster, Host client, string[] nodes) : 
         Assert.Equal("25000 (local)\n", await cluster.RunAsync(active, $"cat {Sysfs}/sync_speed_min"));
         if (!byIscsi)
         {
-            await cluster.RunAsync(active, "install -m 666 /dev/null /srv/files/numbers && sync");
+            await cluster.RunAsync(active, "install -m 666 /dev/null /srv/files/export/numbers && sync");
         }
 
         await client.RunAsync($$"""
@@ -174,7 +175,14 @@ internal sealed class Appliance(Cluster cluster, Host client, string[] nodes) : 
         await NumberedBlocks.CheckAsync(client, File, Acknowledged);
     }
 
-    /// <summary>The same once the array is whole, and its legs agree with each other.</summary>
+    /// <summary>The host that serves the file cannot lock it.</summary>
+    public async Task AssertClientKeptItsLockAsync() =>
+        Assert.Contains("BlockingIOError", await cluster.RunAsync(await cluster.WhereAsync(Array), """
+            cd /srv/files/export
+            ! python3 -c 'from fcntl import *; lockf(open("numbers", "a"), LOCK_EX | LOCK_NB)' 2>&1
+            """), StringComparison.Ordinal);
+
+    /// <summary>The client has lost nothing once the array is whole, and its legs agree with each other.</summary>
     public async Task AssertNothingLostAsync()
     {
         var active = await WholeAsync();

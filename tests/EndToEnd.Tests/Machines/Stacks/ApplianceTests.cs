@@ -26,6 +26,7 @@ public sealed class ApplianceTests : StackTest
         await appliance.WithoutAsync(active);
 
         await appliance.AssertClientLostNothingAsync();
+        await appliance.AssertClientKeptItsLockAsync();
     }
 
     [Fact(Explicit = true)]

@@ -34,7 +34,7 @@ internal sealed class CreateStorageCommand : CreateCommand
 
     private readonly Option<string?> _directory = new("--directory")
     {
-        Description = "Where the files are on the hosts, and what NFS clients mount. Default: /srv/NAME.",
+        Description = "Where the hosts mount the files. NFS clients see its subdirectory export. Default: /srv/NAME.",
         HelpName = "DIR",
     };
 
@@ -67,7 +67,7 @@ internal sealed class CreateStorageCommand : CreateCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl create storage d a=/dev/vdb b=/dev/vdb --address 10.0.0.9 --clients c",
-            "A mirror of the hosts a and b; the host c mounts 10.0.0.9:/srv/d."),
+            "A mirror of the hosts a and b; the host c mounts 10.0.0.9:/."),
     ];
 
     /// <inheritdoc/>
