@@ -152,6 +152,7 @@ public sealed class ClusterTests(ITestOutputHelper output)
     [InlineData("DeviceChecks")]
     [InlineData("Watchdogs")]
     [InlineData("Shutdowns")]
+    [InlineData("Departures")]
     [InlineData("FailingCores")]
     [InlineData("Actions")]
     [InlineData("LostPidFiles")]

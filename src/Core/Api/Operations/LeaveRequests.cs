@@ -5,6 +5,7 @@ using Microkernel.Api.Objects;
 using Microkernel.Api.Security;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.Runtime;
 using Microkernel.Kernel.State;
@@ -111,6 +112,11 @@ internal sealed class LeaveRequests(
     {
         // After a boot this node may not have applied its own leaving yet.
         var snapshot = await writer.ReadBarrierAsync(ct);
+        if (!leave && names is [var only] && FencingHold.RestsOnLeave(snapshot, only))
+        {
+            throw CallErrors.Unavailable($"{only} has not returned from its shutdown yet");
+        }
+
         bool EndsStandby(Object node) => !leave && StoredJobs.HasLeftInStandby(snapshot, node);
         var changed = snapshot.OfKind(Object.SpecOneofCase.Node)
             .Where(node => names.Contains(node.Name()) && (node.Node.Leave != leave || EndsStandby(node)))

@@ -1,6 +1,7 @@
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Node.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Fencing;
@@ -16,6 +17,10 @@ internal static class FencingHold
     public static bool DelaysOthers(ClusterSnapshot snapshot, string node) =>
         HoldsFencing(snapshot, node) && snapshot.Cluster is { FencingEnabled: true, Maintenance: false };
 
+    /// <summary>Whether a node is away, and would be fenced as soon as it was no longer to leave.</summary>
+    public static bool RestsOnLeave(ClusterSnapshot snapshot, string node) =>
+        snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean && LeavesOnlyUnmanaged(snapshot, node);
+
     /// <summary>
     /// Whether a node is shutting down, and has handed over all but its unmanaged resources and what those need. None
     /// of that would be recovered after a fencing.
@@ -30,6 +35,10 @@ internal static class FencingHold
         var claimed = Claims.On(snapshot, node).Select(InstanceNames.ResourceOf).ToList();
         var unmanaged = claimed.FindAll(name => snapshot.DeclarationOf(name) is { } one && !snapshot.IsManaged(one));
         var staying = Reachable.From(unmanaged, snapshot.DependenciesOf);
-        return unmanaged.Count > 0 && staying.IsSupersetOf(claimed);
+        // The first report of its next boot ends its claims, a moment before its heartbeats arrive.
+        var hasNewCore = snapshot.Reports.GetValueOrDefault(node)?.Incarnation is { } reported
+            && snapshot.Members.GetValueOrDefault(node) is { State: MemberState.Unclean } member
+            && reported != member.Incarnation;
+        return (unmanaged.Count > 0 || hasNewCore) && staying.IsSupersetOf(claimed);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class LeaselessRestart(
         if (time.Uptime() - _since >= DelayOf(snapshot, self.Node) && local.MaybeActive().Count == 0
             && leave.Leaves != true)
         {
-            restart.BeginAsAfterBoot("this node has no lease and runs nothing, so its core restarts instead of its host");
+            restart.BeginAsAfterBoot("this node has no lease and runs nothing, so only its core restarts");
             return Task.FromResult<TimeSpan?>(null);
         }
 

@@ -110,7 +110,8 @@ internal static class TakeoverPolicy
     /// <summary>Says what an operator has done so that no node continues alone by itself; null where nothing.</summary>
     public static string? Restraint(TakeoverInput input) =>
         !input.Snapshot.Cluster.FencingEnabled ? "fencing is switched off"
-            : FencingHold.HoldsFencing(input.Snapshot, input.Other) && MayWait(input) ? "maintenance holds the fencing back"
+            : FencingHold.HoldsFencing(input.Snapshot, input.Other) && MayWait(input)
+                ? "maintenance holds the fencing back"
             : null;
 
     /// <summary>Whether the other is silent during a maintenance, and this node could continue if it is off.</summary>

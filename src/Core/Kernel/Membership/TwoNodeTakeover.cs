@@ -108,8 +108,10 @@ internal sealed partial class TwoNodeTakeover(
     /// <exception cref="RpcException">FAILED_PRECONDITION: that is so.</exception>
     public void RequireVote()
     {
-        if (Observe() is { Status.HasQuorum: false, Evidence.IsSilent: true, Other: var other } input
-            && !input.Status.Voters.Contains(input.Status.Id))
+        if (Observe() is { Status.HasQuorum: false, Other: var other } input
+            && !input.Status.Voters.Contains(input.Status.Id)
+            // A node that has left listens on no ring.
+            && (input.Evidence.IsSilent || input.Apart >= input.Snapshot.Cluster.HeartbeatTimeout))
         {
             throw new RpcException(new Status(StatusCode.FailedPrecondition,
                 $"{self.Node} has no vote, and may lack the last changes of {other}, which does not answer. Bring that "

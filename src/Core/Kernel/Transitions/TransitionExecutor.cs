@@ -134,7 +134,8 @@ internal sealed partial class TransitionExecutor(
 
     private string? AgainstFencing(string node, ClusterSnapshot snapshot, List<string> answering) =>
         fencing.IsBeingFenced(node) ? "another fencing of it is under way"
-        : FencingHold.HoldsFencing(snapshot, node) && snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean
+        : FencingHold.HoldsFencing(snapshot, node)
+            && snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean
             ? "maintenance holds its fencing back"
         : members.IsReturning(snapshot, node) ? "its heartbeats arrive again, and its core has yet to answer"
         : fencings.Wait(node) > TimeSpan.Zero ? "its last fencing failed, and is tried again after a pause"

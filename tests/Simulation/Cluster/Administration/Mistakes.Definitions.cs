@@ -23,7 +23,7 @@ internal sealed partial class Mistakes
     public static void Backup_FromBeforeAFileChanged_TheRunningCopyIsFoundWithItsFile(Script script)
     {
         var site = new Mistakes(script, ByFile);
-        site.RestoreAfter("File a = path: /etc/one, text: y");
+        site.RestoreAfter("File a = path: /etc/one, text: y", awaitsRestart: true);
     }
 
     [Scenario(4, Hazards.Administration)]
@@ -156,6 +156,7 @@ internal sealed partial class Mistakes
         disasters.BackUp();
         disasters.Restore(_ => 0);
         script.Within(60, () => site._site.IsSteady);
+        Expect(site.Call(new ConfirmFencedRequest { Node = "n1" }));
 
         Expect(site.Apply("Resource db = parameters: { id: y }"));
 
@@ -306,7 +307,7 @@ internal sealed partial class Mistakes
     }
 
     /// <summary>Backs up, makes a change, moves db to n2, and restores; n2 comes last.</summary>
-    private void RestoreAfter(string change)
+    private void RestoreAfter(string change, bool awaitsRestart = false)
     {
         var disasters = new Disasters(_site, _commands);
         disasters.BackUp();
@@ -315,6 +316,12 @@ internal sealed partial class Mistakes
         var running = Services.Copies.Single();
         disasters.Restore(host => host == Second ? 4000 : 0);
         _site.Script.Throughout(40, () => Services.Copies.Count() <= 1);
+        if (awaitsRestart)
+        {
+            Expect(Services.Copies.Single() == running && Call(new RestartRequest { Resources = { "db" } }));
+            _site.Script.Wait(10);
+        }
+
         Expect(Services.Stopped.Contains(running) && Services.Copies.ToList() is [{ Id: "x" }]);
     }
 

@@ -1,4 +1,5 @@
 using Google.Protobuf;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
@@ -150,6 +151,8 @@ internal sealed partial class Mistakes
         var site = new Mistakes(script, "parameters: { config: /etc/one }");
         site.Apply("File a = path: /etc/one, text: y");
         site.First.KillCore();
+        script.Throughout(30, () => site.Places == "x@n1");
+        Expect(site.Call(new RestartRequest { Resources = { "db" } }));
         script.Within(40, () => site.Services.Copies.ToList() is [{ Id: "y" }]);
         script.Within(10, () => site.First is { Core.Snapshot.EarlierFiles.IsEmpty: true });
         Expect(site.First.Files["/etc/one"] == "y");
@@ -237,6 +240,8 @@ internal sealed partial class Mistakes
     public static void Voter_GoesWhileAnotherIsOff_IsRefused(Script script)
     {
         var site = new Mistakes(script);
+        script.Within(30, () => site.First.Core!.Snapshot is var now && now.FencingLevelsOf("n3")
+            .All(level => FenceTrust.IsEarned(now, "n3", level.FencingLevel.Devices[0])));
         Break(script.World.Hosts[2]);
         script.Wait(15);
         Expect(!site.Call(new RemoveNodeRequest { Node = "n2", WithReferences = true, Force = true }));

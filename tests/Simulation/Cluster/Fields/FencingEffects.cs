@@ -85,6 +85,9 @@ internal static class FencingEffects
         new("FencingLevel.powerOn", $"{Level}, devices: [{{ device: power }}], powerOn: $", s => s.Lead("n1")
             .Do(() => s["n3"].PowerOff("it crashes")).Wait(8).Off,
             ("~", "n3"), ("true", "nothing")),
+        new(
+            "FencingLevel.powerOnAfterFailure", $"{Level}, devices: [{{ device: power }}], powerOnAfterFailure: $",
+            s => Hang(s).Wait(8).Off, ("~", "n3"), ("true", "nothing")),
     ];
 
     /// <summary>In a grace period, the second level would report the host as off, and then be used first.</summary>

@@ -59,7 +59,13 @@ internal static class Departures
         script.Heal();
         script.Repair(host);
         script.Within(30, () => Status(host).Quorate);
-        script.SetLeave(host, leave: false);
+        // As the host's boot does, which asks until it is accepted.
+        while (host.Core!.Snapshot.Find(Kind.Node, host.Name)!.Node.Leave)
+        {
+            script.Ask(host, core => Task.WhenAny(core.Operations.SetLeave(new() { Node = host.Name }, Call)));
+            script.Wait(1);
+        }
+
         script.Change(Kind.Resource, "mail", found => found.Resource.Maintenance = false);
         script.Settle();
         Expect(script.Ask(other, core => core.Get<FencingHistory>().ReadAsync(core.Process.Ended)).Count == 0);
@@ -140,7 +146,8 @@ internal static class Departures
         var host = script.PlaceOf("mail");
         script.World.Harm.Changed();
         script.Change(Kind.Resource, "mail", found => found.Resource.Maintenance = true);
-        script.Ask(host, core => core.Operations.SetLeave(new() { Node = host.Name, Leave = true, Force = true }, Call));
+        var request = new SetLeaveRequest { Node = host.Name, Leave = true, Force = true };
+        script.Ask(host, core => core.Operations.SetLeave(request, Call));
         script.Within(120, () => host.Active.SequenceEqual(["mail"]));
         script.Wait(5);
         script.Isolate(host);
