@@ -29,7 +29,7 @@ internal sealed class OcfConflictCheck(BootCheck boot, ForeignSettings settings,
     private static ServiceAddress? AddressOf(CheckedResource resource) =>
         ServiceAddress.Of(resource.Agent, resource.Parameters);
 
-    /// <summary>A line of fstab may have another mount point, and libvirt and Xen start guests without a unit.</summary>
+    /// <summary>A line of fstab may have another mount point, and guests start without a unit.</summary>
     private string? OfBoot(CheckedResource resource) =>
         resource.Agent.Split(':') is ["ocf", _, "Filesystem" or "VirtualDomain" or "Xen"]
         && boot.RemedyFor(resource) is { } remedy

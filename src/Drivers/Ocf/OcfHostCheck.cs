@@ -29,7 +29,8 @@ internal sealed class OcfHostCheck(BootCheck boot, FailureWatch watch, TimeProvi
         }
 
         var obstacle = look.Link is null ? null : _carriers.Against(look.Link);
-        var problem = watch.AwaitsLink(resource.Name) || (obstacle is { Code: Carriers.Unreachable } && address.IsPresent)
+        var problem = watch.AwaitsLink(resource.Name)
+            || (obstacle is { Code: Carriers.Unreachable } && address.IsPresent)
             ? new ResourceProblem(
                 Carriers.Unreachable,
                 $"Clients cannot reach {address.Ip}, because {obstacle?.Reason ?? "it has gone with its link"}.",

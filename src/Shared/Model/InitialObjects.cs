@@ -1,7 +1,7 @@
 namespace Microkernel.Model;
 
 /// <summary>
-/// An imported Cluster or Node sets up a new cluster, and must not replace that of one that is in use: a Node would lose
+/// An imported Cluster or Node sets up a new cluster, and must not replace that of one in use: a Node would lose
 /// its standby, and all other services would get new defaults.
 /// </summary>
 public static class InitialObjects

@@ -15,6 +15,8 @@ public sealed class ErrorTableTests
         ["WatchState UNAVAILABLE"] = "WatchStateTests",
         ["Execute RESOURCE_EXHAUSTED"] = "RareRefusalTests",
         ["Adopt DEADLINE_EXCEEDED"] = "RareRefusalTests",
+        ["FindConflicts OK"] = "FindConflictsTests",
+        ["FindConflicts UNIMPLEMENTED"] = "FindConflictsTests",
         ["PutFile OK"] = "HostFilesTests",
         ["PutFile INVALID_ARGUMENT"] = "HostFilesTests",
         ["PutFile FAILED_PRECONDITION"] = "HostFilesTests",

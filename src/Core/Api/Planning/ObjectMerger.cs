@@ -11,7 +11,7 @@ namespace Microkernel.Api.Planning;
 /// <summary>Makes of an object in a request the one that is stored, for an apply and for its previews alike.</summary>
 internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
 {
-    /// <summary>Puts the stored object in the place of each of the <see cref="InitialObjects"/> that it keeps.</summary>
+    /// <summary>Puts the stored object in place of each of the <see cref="InitialObjects"/> that it keeps.</summary>
     public static IEnumerable<Object> WithoutInitial(
         ClusterSnapshot snapshot, IList<Object> manifests, ICollection<FieldWarning>? warnings = null)
     {

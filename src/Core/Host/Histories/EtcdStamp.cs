@@ -38,7 +38,8 @@ internal sealed class EtcdStamp(IKeyValueStore store, string dataDirectory, stri
         if (isNewHistory || change != _stamped)
         {
             // A write that has timed out must not lower the count later.
-            var raise = new Transaction(StoreOperations.Put(_key.ToStringUtf8(), ByteString.CopyFromUtf8($"{count + 1}")))
+            var next = ByteString.CopyFromUtf8($"{count + 1}");
+            var raise = new Transaction(StoreOperations.Put(_key.ToStringUtf8(), next))
                 .If(StoreOperations.AtRevision(_key.ToStringUtf8(), found?.ModRevision ?? 0));
             var isRaised = (await store.TxnAsync(raise.ToRequest(), ct)).Succeeded;
             Save(isRaised ? count + 1 : count);

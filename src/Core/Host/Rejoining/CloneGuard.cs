@@ -45,7 +45,7 @@ internal static class CloneGuard
     {
         var recorded = File.Exists(file) ? File.ReadAllLines(file) : [];
         // Firmware and kernels disagree about the order of the first eight bytes.
-        string[] recordedMachine = [.. recorded.Where(line => line.StartsWith(MachinePrefix, StringComparison.Ordinal))];
+        string[] recordedMachine = [.. recorded.Where(one => one.StartsWith(MachinePrefix, StringComparison.Ordinal))];
         var machine = uuid is null ? recordedMachine : [MachinePrefix + $"{uuid:N}"[16..]];
         if (recordedMachine.Except(machine).Any())
         {

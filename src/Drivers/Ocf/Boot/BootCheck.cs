@@ -91,7 +91,8 @@ internal sealed partial class BootCheck(UnitFiles units, string etc = "/etc") : 
             .FirstOrDefault(one => Find(DataDirectory(), $"{one.FullName}/postgresql.conf") == data);
     }
 
-    private static string UnitOf(DirectoryInfo database) => $"postgresql@{database.Parent!.Name}-{database.Name}.service";
+    private static string UnitOf(DirectoryInfo database) =>
+        $"postgresql@{database.Parent!.Name}-{database.Name}.service";
 
     /// <summary>Debian's service starts each database whose start.conf says "auto" (pg_createcluster(1)).</summary>
     private string? OfPostgres(DirectoryInfo database)

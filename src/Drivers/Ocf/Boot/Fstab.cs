@@ -37,7 +37,8 @@ internal static class Fstab
     /// <summary>Returns the unit that systemd makes of a mount point (systemd.unit(5), "String Escaping").</summary>
     public static string UnitOf(string directory)
     {
-        var path = Encoding.UTF8.GetBytes(string.Join('/', directory.Split('/', StringSplitOptions.RemoveEmptyEntries)));
+        var names = directory.Split('/', StringSplitOptions.RemoveEmptyEntries);
+        var path = Encoding.UTF8.GetBytes(string.Join('/', names));
         return string.Concat(path.Select((code, index) => (char)code switch
         {
             '/' => "-",

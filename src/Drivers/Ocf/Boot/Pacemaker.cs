@@ -1,3 +1,5 @@
+using Microkernel.Driver;
+
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>The cluster manager that may be left on a host, with its own idea of where the services run.</summary>

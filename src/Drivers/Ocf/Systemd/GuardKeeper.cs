@@ -5,7 +5,7 @@ using Tmds.DBus.Protocol;
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
-/// Has the <see cref="GuardedUnits"/> follow the configuration. Until the node is online and its probes guard the units,
+/// Has the <see cref="GuardedUnits"/> follow the configuration. Until the node is online and its probes guard them,
 /// it also does that by this node's own copy: a host that was fenced may boot and stay cut off for hours.
 /// </summary>
 internal sealed class GuardKeeper(
@@ -113,7 +113,8 @@ internal sealed class GuardKeeper(
         listed.Owners.Except(units).ToList().ForEach(listed.Remove);
         foreach (var unit in units.Where(unit => !listed.Has(unit)))
         {
-            listed.Add(unit, StartGuard.StartedTogether(await bus.ReadWithPartsAsync(unit, ct)).Select(one => one.Name));
+            var withParts = await bus.ReadWithPartsAsync(unit, ct);
+            listed.Add(unit, StartGuard.StartedTogether(withParts).Select(one => one.Name));
         }
     }
 }

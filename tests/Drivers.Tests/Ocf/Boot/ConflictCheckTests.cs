@@ -43,7 +43,8 @@ public sealed class ConflictCheckTests : IDisposable
     {
         _etc.Script("units/other.service", "");
 
-        var found = new BootCheck(new UnitFiles(_etc.File("units")), _etc.Path).UnitsBeside(Resource(agent, parameters));
+        var found = new BootCheck(new UnitFiles(_etc.File("units")), _etc.Path)
+            .UnitsBeside(Resource(agent, parameters));
 
         Assert.Equal(units, string.Join(' ', found));
     }
