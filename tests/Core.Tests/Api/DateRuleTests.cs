@@ -20,12 +20,26 @@ public sealed class DateRuleTests
     {
         var before = Snapshots.Online("a", "b").Resources("db").Run("a", "db");
 
-        var after = before.Declare("kind: Location\nmetadata: { name: window }\n"
-            + $"spec: {{ resource: db, rules: [{{ score: -INFINITY, when: {{ terms: [{terms}] }} }}] }}");
+        var after = before.Declare(Location("window", "-INFINITY", terms));
 
         Assert.Equal(isRefused, DateRule.Check(before, after, PlanAt(after, Now), PlanAt).Any());
         Assert.Empty(DateRule.Check(after, after.Resources("other"), PlanAt(after, Now), PlanAt));
     }
+
+    [Fact]
+    public void Ban_ThatBeginsLater_IsFoundBehindADailyRule()
+    {
+        var before = Snapshots.Online("a", "b").Resources("db").Run("a", "db")
+            .Declare(Location("daily", "5", "{ date: { parts: { hours: 9-16 } } }"));
+
+        var after = before.Declare(Location("window", "-INFINITY", Later));
+
+        Assert.NotEmpty(DateRule.Check(before, after, PlanAt(after, Now), PlanAt));
+    }
+
+    private static string Location(string name, string score, string terms) =>
+        $"kind: Location\nmetadata: {{ name: {name} }}\n"
+        + $"spec: {{ resource: db, rules: [{{ score: {score}, when: {{ terms: [{terms}] }} }}] }}";
 
     private static Plan PlanAt(ClusterSnapshot snapshot, DateTimeOffset time) =>
         Scheduler.Plan(new SchedulerInputs().Build(snapshot, quorate: true, [], time));

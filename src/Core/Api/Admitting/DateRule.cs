@@ -1,4 +1,5 @@
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Scheduling.Plans;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
 
@@ -17,16 +18,19 @@ internal static class DateRule
     public static IEnumerable<Objection> Check(
         ClusterSnapshot before, ClusterSnapshot after, Plan? plan, Func<ClusterSnapshot, DateTimeOffset, Plan?> planAt)
     {
-        if (!DatedIn(after).Except(DatedIn(before)).Any())
+        var known = DatedIn(before).Select(one => one.Location).ToHashSet();
+        if (DatedIn(after).All(one => known.Contains(one.Location)))
         {
             return [];
         }
 
         var withoutNodeNow = WithoutNode(plan);
-        for (var made = 0; made < PlansMax && plan?.RecheckAt is { } at; made++)
+        // A daily rule that was there before would use up the plans before a new one begins.
+        var earlier = DatedIn(after).Where(one => known.Contains(one.Location)).ToList();
+        var withOnlyNew = after.With(earlier.Select(one => StoreOperations.Delete(ObjectCodec.Key(one))));
+        foreach (var at in ChangesOf(after).Union(earlier.Count > 0 ? ChangesOf(withOnlyNew) : []))
         {
-            plan = planAt(after, at);
-            if (WithoutNode(plan).Except(withoutNodeNow).ToList() is [_, ..] stranded
+            if (WithoutNode(planAt(after, at)).Except(withoutNodeNow).ToList() is [_, ..] stranded
                 && stranded.Except(WithoutNode(planAt(before, at))).ToList() is [_, ..] caused)
             {
                 return [new($"from {at:u} on, a rule about the time would leave {string.Join(", ", caused)} no node")];
@@ -34,11 +38,19 @@ internal static class DateRule
         }
 
         return [];
+
+        IEnumerable<DateTimeOffset> ChangesOf(ClusterSnapshot snapshot)
+        {
+            var next = plan?.RecheckAt;
+            for (var made = 0; made < PlansMax && next is { } at; made++, next = planAt(snapshot, at)?.RecheckAt)
+            {
+                yield return at;
+            }
+        }
     }
 
-    private static IEnumerable<V1.LocationSpec> DatedIn(ClusterSnapshot snapshot) =>
-        snapshot.OfKind(Kind.Location).Select(one => one.Location)
-            .Where(location => location.Rules.Any(rule => IsDated(rule.When)));
+    private static IEnumerable<V1.Object> DatedIn(ClusterSnapshot snapshot) =>
+        snapshot.OfKind(Kind.Location).Where(one => one.Location.Rules.Any(rule => IsDated(rule.When)));
 
     private static bool IsDated(V1.Rule? rule) =>
         rule is not null && rule.Terms.Any(term => term.Date is not null || IsDated(term.Rule));
