@@ -15,26 +15,50 @@ internal sealed partial class StorageLayers
     public static SourceElement ReadVolumeGroup(ReadOnlyMemory<byte> content, SourceFile file)
     {
         var root = new SourceElement(file.Name, 1, 1, SourceStyle.Assignments);
-        var groups = VolumeGroupPattern().Matches(SourceText.Decode(content)).SelectMany(match => match.Groups.Values);
-        foreach (var group in groups.Where(group => group is { Success: true, Name: not "0" }))
+        foreach (var match in VolumeGroupPattern().Matches(SourceText.Decode(content)).AsEnumerable())
         {
-            root.Add(new SourceAttribute(root, group.Name, group.Value, 1, 1));
+            if (match.Groups["name"].Success)
+            {
+                root.Add(new SourceElement(match.Groups["name"].Value, 1, 1, SourceStyle.Assignments));
+            }
+
+            foreach (var field in match.Groups.Values.Where(field => field is { Success: true, Name: not "0" }))
+            {
+                if (root.Children is [.., var group])
+                {
+                    group.Add(new SourceAttribute(group, field.Name, field.Value, 1, 1));
+                }
+            }
         }
 
-        return root.Find("name") is null ? throw new DamagedSourceException("It has no volume group", 1, 1) : root;
+        return root.Children.Count == 0 ? throw new DamagedSourceException("It has no volume group", 1, 1) : root;
     }
 
-    /// <summary>Of each volume group the newest state counts: LVM's archive has the earlier ones.</summary>
-    public void AddVolumeGroups(IEnumerable<SourceElement> roots, ImportContext context)
+    /// <summary>Of each volume group the newest state counts. LVM's archive has earlier ones, named *.vg.</summary>
+    public void AddVolumeGroups(IReadOnlyList<SourceElement> roots, ImportContext context)
     {
-        foreach (var states in roots.GroupBy(root => root.Take("id")))
+        var all = roots.SelectMany(root => root.Children).ToLookup(group => group.Name);
+        foreach (var namesakes in all)
         {
-            var newest = states.MaxBy(root => long.Parse(root.Take("seqno") ?? "0", CultureInfo.InvariantCulture))!;
-            Add($"/dev/{newest.Take("name")}", newest.Attributes.Where(a => a.Name == "device").Select(a => a.Value));
-            context.Say(ImportSeverity.Mapped, newest.File, 1, 1, string.Empty, "the disks of a volume group");
-            states.ToList().ForEach(root => root.TakeWhole());
+            var backups = namesakes.Where(group => Path.GetExtension(group.Parent!.File.Name) != ".vg").ToList();
+            var newest = (backups.Count > 0 ? backups : [.. namesakes]).GroupBy(group => group.Take("id")).Select(
+                states => states.MaxBy(group => long.Parse(group.Take("seqno")!, CultureInfo.InvariantCulture))!);
+            var devices = newest.SelectMany(group => group.Attributes).Where(field => field.Name == "device");
+            Add($"/dev/{namesakes.Key}", devices.Select(field => field.Value));
+        }
+
+        foreach (var root in roots)
+        {
+            root.TakeWhole();
+            context.Say(ImportSeverity.Mapped, root.File, 1, 1, string.Empty, "the disks of a volume group");
         }
     }
+
+    /// <summary>Returns the path of a guest's definition; null for any other resource.</summary>
+    public static string? DefinitionOf(ResourceSpec? user) =>
+        user is not null && BootOrdering.Guests.Contains(user.Agent)
+            ? ValuesOf(user, "config", "xmfile").FirstOrDefault()
+            : null;
 
     public void Add(string above, IEnumerable<string> devices) =>
         _devices[above] = [.. _devices.GetValueOrDefault(above, []), .. devices];
@@ -48,9 +72,7 @@ internal sealed partial class StorageLayers
     public string? MissingFor(ResourceSpec user) =>
         GroupsOf(user).FirstOrDefault() is { } group
             ? _devices.ContainsKey($"/dev/{group}") ? null : $"/etc/lvm/backup/{group}"
-            : BootOrdering.Guests.Contains(user.Agent)
-                ? ValuesOf(user, "config", "xmfile").FirstOrDefault(path => !_devices.ContainsKey(path))
-                : null;
+            : DefinitionOf(user) is { } path && !_devices.ContainsKey(path) ? path : null;
 
     private static IEnumerable<string> GroupsOf(ResourceSpec user) =>
         ValuesOf(user, "vgname", "volgrpname").Select(group => Path.GetFileName(group));

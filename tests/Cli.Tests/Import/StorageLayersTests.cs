@@ -21,6 +21,7 @@ public class StorageLayersTests
     [InlineData("ocf:heartbeat:Xen params xmfile=/etc/xen/mail")]
     [InlineData("ocf:heartbeat:Xen params xmfile=/etc/xen/news")]
     [InlineData("ocf:heartbeat:VirtualDomain params config=/etc/libvirt/qemu/web.xml")]
+    [InlineData("ocf:heartbeat:VirtualDomain params config=/srv/elsewhere/web.xml")]
     public void Resource_ThatLiesOnADrbdDiskThroughOtherLayers_IsTiedToIt(string primitive)
     {
         var result = Import(
@@ -42,6 +43,15 @@ public class StorageLayersTests
             ("etc/lvm/backup/my-vg", Backup(10, "/dev/sdc")));
 
         Assert.DoesNotContain(result.Objects, one => one.Colocation is not null);
+        Assert.Contains("nothing ties it to a DRBD disk", result.ToText(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void VolumeGroup_InOneFileWithAnother_GetsOnlyItsOwnDisks()
+    {
+        var both = $"{Backup(1, "/dev/sdc")}\n{Backup(1, "/dev/drbd0").Replace("my-vg", "other")}";
+
+        Assert.DoesNotContain(Import(Group, ("all.txt", both)).Objects, one => one.Colocation is not null);
     }
 
     [Fact]

@@ -38,14 +38,17 @@ internal static partial class DomainImporter
         Func<SourceElement, string, (string Agent, (string Name, string Value)[] Parameters)> describe,
         Func<SourceElement, string?> nameOf)
     {
+        var old = context.Drafts.ToList();
         foreach (var same in roots.GroupBy(r => PathOf(r.File)))
         {
             var root = same.First();
             var name = nameOf(root) is { Length: > 0 } said ? said : Path.GetFileNameWithoutExtension(same.Key);
             same.ToList().ForEach(r => r.TakeWhole());
-            context.Layers.Add(same.Key, same.SelectMany(DevicesIn));
-            var runs = context.Drafts.FirstOrDefault(
-                d => d.Object.Resource?.Parameters.Values.Contains(same.Key) == true);
+            // A copy of the file does not say in which folder its original is.
+            var runs = old.Find(d => d.Object.Resource?.Parameters.Values.Contains(same.Key) == true)
+                ?? old.Find(d => Path.GetFileName(StorageLayers.DefinitionOf(d.Object.Resource)) == root.File.Name);
+            var path = StorageLayers.DefinitionOf(runs?.Object.Resource) ?? same.Key;
+            context.Layers.Add(path, same.SelectMany(DevicesIn));
             if (runs is not null)
             {
                 context.Say(Mapped, root, name, $"{runs.Object.Resource.Agent} starts it from this file");

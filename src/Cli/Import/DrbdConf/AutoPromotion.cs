@@ -10,15 +10,12 @@ internal static class AutoPromotion
     {
         var uses = DiskUsers.Find(context.Drafts.Select(draft => draft.Object), context.Layers).ToList();
         var disks = context.Disks.Values.Where(disk => disk.IsNew && !IsBelowLockManager(disk, context)).ToList();
-        if (disks.Count > 0)
-        {
-            AskForMissingFiles(context);
-        }
-
+        var tied = new HashSet<ObjectDraft>();
         foreach (var disk in disks)
         {
             var users = uses.Where(use => use.Disks is [var only] && only.Name() == disk.Name)
                 .Select(use => GroupOrSelf(use.User, context)).Distinct().ToList();
+            tied.UnionWith(users);
             foreach (var user in users)
             {
                 InfrastructureOrdering.PutPromoted(disk.Draft, user, disk.Draft.Source, context);
@@ -37,21 +34,27 @@ internal static class AutoPromotion
                         + " Order");
             }
         }
+
+        if (disks.Count > 0)
+        {
+            ReportUntied(tied, context);
+        }
     }
 
     private static bool IsBelowLockManager(NativeResource disk, ImportContext context) =>
         context.LockManager is not null && disk.Clone.Promotable is { Max: 2 };
 
-    private static void AskForMissingFiles(ImportContext context)
+    private static void ReportUntied(HashSet<ObjectDraft> tied, ImportContext context)
     {
-        foreach (var user in context.Drafts)
+        var mayLieOnDisks = context.Drafts.Where(draft => BootOrdering.OnDisks.Contains(draft.Object.Resource?.Agent));
+        foreach (var user in mayLieOnDisks.Where(draft => !tied.Contains(GroupOrSelf(draft.Object, context))))
         {
-            if (user.Object.Resource is { } spec && context.Layers.MissingFor(spec) is { } file)
-            {
-                context.Say(
-                    ChangedMeaning, user.Source, user.Object.Title(),
-                    $"if it lies on a DRBD disk, nothing ties it to that; import {file} too, which tells", user);
-            }
+            var remedy = context.Layers.MissingFor(user.Object.Resource) is { } file
+                ? $"import {file} too, which may tell"
+                : "add a Colocation with the promoted role, and an Order";
+            context.Say(
+                ChangedMeaning, user.Source, user.Object.Title(),
+                $"nothing ties it to a DRBD disk; if it lies on one, {remedy}", user);
         }
     }
 
