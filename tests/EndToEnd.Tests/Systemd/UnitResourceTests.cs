@@ -74,8 +74,10 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     [Fact]
     public async Task UnitAndMount_ThatTheOtherHostStartsAtBoot_RunOnlyWhereTheClusterSays()
     {
-        await using var cluster = await TestCluster.StartAsync(
-            new UnitStack(Edit("counter.service", "[Service]\nExecStartPre=+touch /run/counted")));
+        // The agent Filesystem insists on modprobe, which a container lacks.
+        await using var cluster = await TestCluster.StartAsync(new UnitStack(
+            "ln -s /bin/true /usr/local/sbin/modprobe\n"
+            + Edit("counter.service", "[Service]\nExecStartPre=+touch /run/counted")));
         var first = await cluster.Stack.ServingAsync();
         var other = cluster.Beside(first);
         await first.ShellAsync(
@@ -86,8 +88,14 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
             systemctl enable counter
             echo 'tmpfs /mnt tmpfs defaults' >>/etc/fstab
             """, Cancellation);
+        await other.ShellAsync($"""
+            until [ -e /etc/microkernel/guarded-units/pacemaker.service ]; do sleep 0.1; done
+            mkctl maintenance on {other.Name}
+            while [ -e /etc/microkernel/guarded-units/pacemaker.service ]; do sleep 0.1; done
+            """, Cancellation);
 
         await other.RebootAsync(Cancellation);
+        await other.ShellAsync($"until mkctl maintenance off {other.Name}; do sleep 1; done", Cancellation);
         await cluster.WaitUntilWholeAsync();
 
         Assert.Equal("", await other.ShellAsync("ls /run/counted 2>&- || :; findmnt /mnt || :", Cancellation));

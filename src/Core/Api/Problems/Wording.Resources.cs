@@ -82,7 +82,7 @@ internal static partial class Wording
 
     public static Problem StartsAtBoot(string resource, string node, string command) =>
         ProblemKind.StartsAtBoot.About("Resource", resource,
-            $"{node} starts {resource} by itself when it boots: it may then run on two nodes.",
+            $"{node} is set to start {resource} when it boots, and not every such start can be held back.",
             $"On {node}: {command}");
 
     public static Problem ActionRefused(string resource, string refusal) =>

@@ -30,9 +30,9 @@ internal sealed partial class BootCheck(UnitFiles units, string etc = "/etc") : 
         string?[] names = resource.Agent.Split(':') switch
         {
             _ when resource.IsPlainClone => [],
-            ["ocf", _, "Filesystem"] => [Fstab.UnitOf(given.Text("directory") ?? "")],
-            ["ocf", _, "pgsql" or "pgsqlms"] => [DatabaseOf(given) is { } database ? UnitOf(database) : null],
-            ["ocf", _, var type] => [.. PackagedService.ByAgent.GetValueOrDefault(type)?.NamesFor(given) ?? []],
+            ["ocf", "heartbeat", "Filesystem"] => [Fstab.UnitOf(given.Text("directory") ?? "")],
+            ["ocf", "heartbeat", "pgsql" or "pgsqlms"] => [DatabaseOf(given) is { } found ? UnitOf(found) : null],
+            ["ocf", "heartbeat", var type] => [.. PackagedService.ByAgent.GetValueOrDefault(type)?.NamesFor(given) ?? []],
             _ => [],
         };
         return names.OfType<string>().Select(units.FullName).OfType<string>();

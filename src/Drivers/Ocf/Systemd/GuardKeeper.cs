@@ -57,8 +57,11 @@ internal sealed class GuardKeeper(
 
         var asking = policy.AskingUnits(facts).ToHashSet();
         var keepsPacemakerOff = policy.Managed(facts).Any() && (listed.Has(Pacemaker.Unit) || !Pacemaker.Runs);
+        // Maintenance lets a person start a second copy, but not the next boot.
+        var kept = policy.Absent(facts).SelectMany(one => UnitsBeside(one).Append(policy.UnitOf(one))).OfType<string>()
+            .Where(listed.Has);
         var others = policy.Managed(facts).SelectMany(UnitsBeside).Concat(keepsPacemakerOff ? [Pacemaker.Unit] : [])
-            .Except(asking).ToList();
+            .Concat(kept).Except(asking).ToList();
         var areReleased = await ReleaseAsync(others, ct);
         await GuardAsync(asking.Where(unit => _listedRevision is null || !listed.IsReleased(unit)), ct);
         areReleased &= await ReleaseAsync(asking, ct);

@@ -66,6 +66,10 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
     public IEnumerable<string> AskingUnits(GetFactsResponse facts) =>
         Managed(facts).Where(one => !IsFree(facts, one)).Select(UnitOf).OfType<string>();
 
+    /// <summary>Returns the resources that would be a second copy here, whether or not they are managed now.</summary>
+    public IEnumerable<ResourceFacts> Absent(GetFactsResponse facts) =>
+        facts.Resources.Where(one => one.ProbedHere && !one.States.ContainsKey(session.Node));
+
     /// <summary>Whether the cluster runs a unit on another node, and not on this one.</summary>
     public async Task<bool> RunsElsewhereAsync(string unit, CancellationToken ct) =>
         InCharge(await AskCoreAsync(ct), unit)
@@ -89,7 +93,7 @@ internal sealed class StartPolicy(IDriverSession session, SystemdBus bus, UnitFi
         return resources.Exists(resource => IsFree(facts, resource)) ? [] : resources;
     }
 
-    private string? UnitOf(ResourceFacts resource) => resource.Agent.Split(':', 2) switch
+    public string? UnitOf(ResourceFacts resource) => resource.Agent.Split(':', 2) switch
     {
         ["systemd", var name] => files.FullName(name),
         ["lsb" or "service", var script] => files.OfScript(script),
