@@ -1,11 +1,12 @@
 using Microkernel.Driver;
+using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>Finds Pacemaker, addresses that are taken, unguarded starts at boot, and harmful settings.</summary>
 internal sealed class OcfConflictCheck(BootCheck boot, ForeignSettings settings, TimeProvider time) : IConflictCheck
 {
-    public async Task<Dictionary<string, string>> FindAsync(
+    public async Task<FindConflictsResponse> FindAsync(
         IReadOnlyList<CheckedResource> resources, CancellationToken cancellationToken)
     {
         var owners = await Neighbours.AskAsync(
@@ -14,10 +15,15 @@ internal sealed class OcfConflictCheck(BootCheck boot, ForeignSettings settings,
             ? "Pacemaker runs, and could start the same service or fence this host. Take its services over with "
                 + "'mkctl migrate', or if it has none: systemctl disable --now pacemaker"
             : null;
-        return (
+        return new()
+        {
+            Conflicts = { Each(resource => rival ?? OfBoot(resource) ?? settings.Against(resource)) },
+            TakenAddresses = { Each(resource => OfOwner($"{AddressOf(resource)?.Ip}")) },
+        };
+
+        Dictionary<string, string> Each(Func<CheckedResource, string?> find) => (
             from resource in resources
-            let conflict = rival ?? OfOwner($"{AddressOf(resource)?.Ip}") ?? OfBoot(resource)
-                ?? settings.Against(resource)
+            let conflict = find(resource)
             where conflict is not null
             select (resource.Name, conflict)).ToDictionary();
 

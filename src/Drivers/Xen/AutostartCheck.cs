@@ -1,4 +1,5 @@
 using Microkernel.Driver;
+using Microkernel.Driver.V1;
 
 namespace Microkernel.Drivers.Xen;
 
@@ -10,12 +11,16 @@ internal sealed class AutostartCheck(IDriverSession session) : IHostCheck, IConf
     public ValueTask<HostFindings> CheckAsync(CheckedResource resource, CancellationToken cancellationToken) =>
         new(new HostFindings(BootRemedy: RemedyFor(resource)));
 
-    public Task<Dictionary<string, string>> FindAsync(
-        IReadOnlyList<CheckedResource> resources, CancellationToken cancellationToken) => Task.FromResult((
+    public Task<FindConflictsResponse> FindAsync(
+        IReadOnlyList<CheckedResource> resources, CancellationToken cancellationToken)
+    {
+        var conflicts =
             from resource in resources
             let remedy = RemedyFor(resource)
             where remedy is not null
-            select (resource.Name, $"the host also starts it at boot: {remedy}")).ToDictionary());
+            select (resource.Name, $"the host also starts it at boot: {remedy}");
+        return Task.FromResult(new FindConflictsResponse { Conflicts = { conflicts.ToDictionary() } });
+    }
 
     private string? RemedyFor(CheckedResource resource) =>
         new ParameterReader(resource.Parameters, session.Node).Text("config") is { } file

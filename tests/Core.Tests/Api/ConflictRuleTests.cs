@@ -17,12 +17,20 @@ public sealed class ConflictRuleTests
         var answers = new Dictionary<string, CheckResponse>
         {
             ["a"] = new() { AllAddresses = { ofA } },
-            ["b"] = new() { AllAddresses = { ofB }, Conflicts = { ["front"] = "another machine answers" } },
+            ["b"] = new() { AllAddresses = { ofB }, TakenAddresses = { ["front"] = "another machine answers" } },
         };
 
         var objections = ConflictRule.Check(Empty, WithAddress(Empty), answers).Select(one => one.Reason);
 
         Assert.Equal(isRefused ? ["Resource/front on b: another machine answers"] : [], objections);
+    }
+
+    [Fact]
+    public void Address_ThatANodeHas_IsStillRefusedForOtherConflicts()
+    {
+        var answer = new CheckResponse { AllAddresses = { "10.0.0.9" }, Conflicts = { ["front"] = "Pacemaker runs" } };
+
+        Assert.Single(ConflictRule.Check(Empty, WithAddress(Empty), new() { ["a"] = answer }));
     }
 
     [Fact]

@@ -15,7 +15,7 @@ internal static class ConflictRule
         .. from next in after.OfKind(Kind.Resource)
            let old = before.Find(Kind.Resource, before.Renamed.NameOf(next.InstanceName()))?.Resource
            where old?.Agent != next.Resource.Agent || !old.Parameters.Equals(next.Resource.Parameters)
-           where after.IsManaged(next)
+           where after.IsManaged(next) && !CutOverRule.TakesOver(before, after)
            select new Declaration
            {
                Name = next.Name(),
@@ -34,9 +34,9 @@ internal static class ConflictRule
         var excused = HostAddressRule.WithAddressOfCluster(before, after, answers.Values).ToHashSet();
         return
             from answer in answers
-            from conflict in answer.Value.Conflicts
-            where after.RunsResources(answer.Key) && !excused.Contains(conflict.Key)
-                && !after.NotProbedOn(answer.Key).Contains(conflict.Key)
+            let taken = answer.Value.TakenAddresses.Where(one => !excused.Contains(one.Key))
+            from conflict in answer.Value.Conflicts.Concat(taken)
+            where after.RunsResources(answer.Key) && !after.NotProbedOn(answer.Key).Contains(conflict.Key)
             group answer.Key by conflict into alike
             select new Objection(
                 $"Resource/{alike.Key.Key} on {string.Join(", ", alike.Order(NameOrder.Instance))}: {alike.Key.Value}");

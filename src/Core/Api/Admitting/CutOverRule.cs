@@ -9,9 +9,7 @@ internal static class CutOverRule
 {
     public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after)
     {
-        var takesOver = after.OfKind(Kind.Cluster).Any(cluster =>
-            cluster.Metadata.Annotations.GetValueOrDefault(RivalPacemaker.MigrationStep) == RivalPacemaker.TakenOver);
-        if (!RivalPacemaker.IsExpected(before.OfKind(Kind.Cluster)) || takesOver)
+        if (!RivalPacemaker.IsExpected(before.OfKind(Kind.Cluster)) || IsTakenOver(after))
         {
             return null;
         }
@@ -22,10 +20,17 @@ internal static class CutOverRule
             + "Finish with 'mkctl migrate take-over'");
     }
 
+    /// <summary>Whether a change takes the services over from Pacemaker as they are, or tries that out.</summary>
+    public static bool TakesOver(ClusterSnapshot before, ClusterSnapshot after) =>
+        IsTakenOver(after) && !IsTakenOver(before);
+
     /// <summary>The 'migrate check' of 0.2.0 tries a whole imported cluster, and knows no force.</summary>
     public static bool IsTrialOfImport(V1.ApplyRequest request, ClusterSnapshot now) =>
         request.DryRun && RivalPacemaker.IsExpected(now.OfKind(Kind.Cluster))
         && request.Objects.Any(one => one.Cluster is not null) && request.Objects.Any(one => one.Resource is not null);
+
+    private static bool IsTakenOver(ClusterSnapshot snapshot) => snapshot.OfKind(Kind.Cluster).Any(cluster =>
+        cluster.Metadata.Annotations.GetValueOrDefault(RivalPacemaker.MigrationStep) == RivalPacemaker.TakenOver);
 
     private static IEnumerable<string> Harms(ClusterSnapshot before, ClusterSnapshot after)
     {

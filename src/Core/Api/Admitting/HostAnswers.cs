@@ -27,6 +27,7 @@ internal sealed class HostAnswers(DriverRegistry drivers, TimeProvider time)
         foreach (var found in await Task.WhenAll(asked))
         {
             response.Conflicts.MergeFrom(found.Conflicts);
+            response.TakenAddresses.MergeFrom(found.TakenAddresses);
         }
 
         return response;

@@ -89,8 +89,7 @@ internal sealed partial class ResourceGrpcService(
         var noSecrets = new Dictionary<string, string>();
         var resources = request.Resources.Select(one => new CheckedResource(
             one.Name, one.Agent, RequestChecks.Parameters(one.Parameters, noSecrets), one.IsPlainClone));
-        var found = conflicts is null ? [] : await conflicts.FindAsync([.. resources], context.CancellationToken);
-        return new FindConflictsResponse { Conflicts = { found } };
+        return conflicts is null ? new() : await conflicts.FindAsync([.. resources], context.CancellationToken);
     }
 
     public override async Task<ValidateResponse> Validate(ValidateRequest request, ServerCallContext context)

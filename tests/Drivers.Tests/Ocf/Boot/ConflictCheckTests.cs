@@ -30,8 +30,8 @@ public sealed class ConflictCheckTests : IDisposable
 
         var found = await check.FindAsync([Resource(agent, parameters)], TestContext.Current.CancellationToken);
 
-        Assert.Equal(words is null ? 0 : 1, found.Count);
-        Assert.All(found.Values, conflict => Assert.Contains(words!, conflict, StringComparison.Ordinal));
+        Assert.Equal(words is null ? 0 : 1, found.Conflicts.Count);
+        Assert.All(found.Conflicts.Values, conflict => Assert.Contains(words!, conflict, StringComparison.Ordinal));
     }
 
     [Theory]
@@ -39,6 +39,7 @@ public sealed class ConflictCheckTests : IDisposable
     [InlineData("heartbeat:Filesystem", "directory=/", "")]
     [InlineData("heartbeat:nginx", "configfile=/etc/nginx/nginx.conf", "nginx.service")]
     [InlineData("heartbeat:nginx", "configfile=/srv/second.conf", "")]
+    [InlineData("acme:nginx", "configfile=/etc/nginx/nginx.conf", "")]
     public void Agent_HasTheUnitsGuardedThatStartTheSame(string agent, string parameters, string units)
     {
         _etc.Script("units/other.service", "");

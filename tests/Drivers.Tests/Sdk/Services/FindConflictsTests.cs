@@ -29,8 +29,11 @@ public sealed class FindConflictsTests
 
     private sealed class TakenPorts : IConflictCheck
     {
-        public Task<Dictionary<string, string>> FindAsync(
-            IReadOnlyList<CheckedResource> resources, CancellationToken cancellationToken) => Task.FromResult(
-            resources.ToDictionary(one => one.Name, one => $"port {one.Parameters.Values["port"]} is taken"));
+        public Task<FindConflictsResponse> FindAsync(
+            IReadOnlyList<CheckedResource> resources, CancellationToken cancellationToken) =>
+            Task.FromResult(new FindConflictsResponse
+            {
+                Conflicts = { [resources[0].Name] = $"port {resources[0].Parameters.Values["port"]} is taken" },
+            });
     }
 }
