@@ -17,6 +17,11 @@ public static class InitialObjects
     public static bool IsMarked(V1.Object manifest) =>
         manifest.Metadata?.Annotations.GetValueOrDefault(Annotation) == "true";
 
+    /// <summary>Whether a manifest leaves the stored object alone, if the cluster <see cref="IsInUse"/>.</summary>
+    /// <remarks>A core of 0.4.0 stores the mark, which every edit of that object then has.</remarks>
+    public static bool Yields(V1.Object manifest, V1.Object? stored) =>
+        IsMarked(manifest) && stored is not null && !IsMarked(stored);
+
     /// <summary>Whether a cluster has resources that some manifests do not declare.</summary>
     public static bool IsInUse(IEnumerable<V1.Object> declared, IEnumerable<V1.Object> manifests) =>
         declared.Where(one => one.Resource is not null).ExceptBy(manifests.Select(TitleOf), TitleOf).Any();

@@ -20,9 +20,12 @@ internal static class ManifestDiff
         var resealed = await ChangedSecretsAsync(
             session, [.. manifests.Where(m => declared.ContainsKey(m.Object.Title()))],
             cancellation);
+        var objects = manifests.Select(m => m.Object).ToList();
+        var isInUse = InitialObjects.IsInUse(declared.Values, objects);
         List<AuditChange> changes =
         [
-            .. manifests.Select(m => AsApplied(m.Object, declared.GetValueOrDefault(m.Object.Title())))
+            .. objects.Where(one => !(isInUse && InitialObjects.Yields(one, declared.GetValueOrDefault(one.Title()))))
+                .Select(one => AsApplied(one, declared.GetValueOrDefault(one.Title())))
                 .Where(change => change.Old is null || resealed.Contains(change.New.Title())
                     || FieldDifference.Find(change.Old, change.New).Count > 0),
             .. pruned.Select(gone => new AuditChange { Old = gone }),
@@ -30,7 +33,6 @@ internal static class ManifestDiff
         session.Print(
             new AuditRecord { Changes = { changes } }, changes.Select(change => (change.New ?? change.Old).Title()),
             () => changes.ForEach(change => Show(session, change, resealed)));
-        var objects = manifests.Select(m => m.Object).ToList();
         List<string> disabled =
         [
             .. from one in objects
@@ -52,6 +54,7 @@ internal static class ManifestDiff
     private static AuditChange AsApplied(V1.Object wanted, V1.Object? old)
     {
         var next = Redaction.WithoutSecrets(wanted).Clone();
+        next.Metadata?.Annotations.Remove(InitialObjects.Annotation);
         Holds.CarryOver(next, old);
         if (next.Node is { Id: 0 } node && old is not null)
         {

@@ -19,9 +19,8 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
             && InitialObjects.IsInUse(snapshot.Objects.Values, manifests);
         foreach (var wanted in manifests)
         {
-            // A core of 0.4.0 stores the mark, which every edit of that object then has.
             if (isInUse && InitialObjects.IsMarked(wanted)
-                && snapshot.Find(wanted.SpecCase, wanted.Name()) is { } kept && !InitialObjects.IsMarked(kept))
+                && snapshot.Find(wanted.SpecCase, wanted.Name()) is { } kept && InitialObjects.Yields(wanted, kept))
             {
                 warnings?.Add(kept.Warning("it stays as it is, because the cluster has other resources. To replace it, "
                     + $"remove the annotation {InitialObjects.Annotation}"));
