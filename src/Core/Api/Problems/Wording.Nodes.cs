@@ -76,6 +76,12 @@ internal static partial class Wording
             $"The state of {node}{(isWitness ? "" : " and of what it runs")} is unknown: {reason}.",
             $"Start microkerneld there. If you know that it is off: mkctl fence confirm {node}");
 
+    public static Problem WitnessAwaited(string node, string reason) =>
+        ProblemKind.WaitingForAll.About("Node", node,
+            $"Nothing starts before {node} is back, as it may have become a host: {reason}.",
+            $"Restore the backup there too. If you know that it is off: mkctl fence confirm {node}",
+            Advice.ConfirmOff);
+
     public static Problem NodeNeverJoined(string node) =>
         ProblemKind.NodeOffline.About("Node", node,
             $"{node} has not joined since it was declared.",

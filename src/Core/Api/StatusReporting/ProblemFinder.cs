@@ -189,7 +189,9 @@ internal static class ProblemFinder
         else if (node.State == NodeState.Unknown
             && snapshot.Members.GetValueOrDefault(node.Name) is { Incarnation.Length: > 0 })
         {
-            problems.Add(Wording.NodeNotMet(node.Name, node.Reason, node.Witness));
+            problems.Add(node.Witness && StoreHistory.IsUnmet(snapshot.Members[node.Name])
+                ? Wording.WitnessAwaited(node.Name, node.Reason)
+                : Wording.NodeNotMet(node.Name, node.Reason, node.Witness));
         }
         else if (node.State == NodeState.Unknown)
         {

@@ -117,7 +117,7 @@ internal sealed class FencingCoordinator(
         var began = time.GetTimestamp();
         var record = recorder.NewRecord(node, request.Reason);
         record.Requested = snapshot.FenceRequests.ContainsKey(node);
-        var isBooting = PowerOnPolicy.MayBeBooting(snapshot, node) && !record.Requested
+        var isBooting = PowerOnPolicy.MayBeBooting(snapshot, node) && !record.Requested && !request.IsOfPerson
             && await inquiry.IsOnAsync(snapshot, node, ct);
         var shots = new List<FenceShot>();
         var isOver = false;

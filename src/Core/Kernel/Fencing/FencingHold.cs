@@ -22,8 +22,8 @@ internal static class FencingHold
         snapshot.Members.GetValueOrDefault(node)?.State == MemberState.Unclean && LeavesOnlyUnmanaged(snapshot, node);
 
     /// <summary>
-    /// Whether a node is shutting down, and has handed over all but its unmanaged resources and what those need. None
-    /// of that would be recovered after a fencing.
+    /// Whether a node is shutting down, and has handed over all but its unmanaged resources. Those would not be
+    /// recovered after a fencing.
     /// </summary>
     private static bool LeavesOnlyUnmanaged(ClusterSnapshot snapshot, string node)
     {
@@ -34,11 +34,10 @@ internal static class FencingHold
 
         var claimed = Claims.On(snapshot, node).Select(InstanceNames.ResourceOf).ToList();
         var unmanaged = claimed.FindAll(name => snapshot.DeclarationOf(name) is { } one && !snapshot.IsManaged(one));
-        var staying = Reachable.From(unmanaged, snapshot.DependenciesOf);
         // The first report of its next boot ends its claims, a moment before its heartbeats arrive.
         var hasNewCore = snapshot.Reports.GetValueOrDefault(node)?.Incarnation is { } reported
             && snapshot.Members.GetValueOrDefault(node) is { State: MemberState.Unclean } member
             && reported != member.Incarnation;
-        return (unmanaged.Count > 0 || hasNewCore) && staying.IsSupersetOf(claimed);
+        return (unmanaged.Count > 0 || hasNewCore) && unmanaged.Count == claimed.Count;
     }
 }

@@ -21,6 +21,7 @@ internal sealed partial class GracefulLeave(
 
     private long? _emptySince;
     private Shutdown _shutdown;
+    private bool _isStoppedWithAll;
 
     /// <summary><see cref="HasLeft"/> or the announcement has changed.</summary>
     public event Action? Changed;
@@ -32,6 +33,7 @@ internal sealed partial class GracefulLeave(
     {
         report.Left = HasLeft;
         report.Shutdown = _shutdown;
+        report.StoppedWithAll = _isStoppedWithAll;
     }
 
     /// <summary>Reports how this host is about to go, for as long as the node is to leave.</summary>
@@ -59,6 +61,7 @@ internal sealed partial class GracefulLeave(
             Announce(Shutdown.Unspecified);
         }
 
+        NoteStopOfAll(snapshot);
         if (!IsWantedOf(snapshot, self.Node) || local.MaybeActive().Count > 0 || GroupsOf(snapshot, self.Node).Any()
             || (!HasLeft && !IsProbed(snapshot)))
         {
@@ -100,6 +103,19 @@ internal sealed partial class GracefulLeave(
     private bool IsProbed(ClusterSnapshot snapshot) => snapshot.Members.GetValueOrDefault(self.Node) is { } member
         && (member.State == MemberState.Offline
             || (member.Incarnation == self.Incarnation && !Claims.UnknownOn(snapshot, self.Node).Any()));
+
+    /// <summary>One transaction has changed all Nodes, which shows only until one of them is changed again.</summary>
+    private void NoteStopOfAll(ClusterSnapshot snapshot)
+    {
+        var nodes = snapshot.OfKind(Object.SpecOneofCase.Node).ToList();
+        var isStopped = nodes.TrueForAll(node => node.Node.Leave)
+            && (_isStoppedWithAll || nodes.DistinctBy(node => node.Metadata.Revision).Count() == 1);
+        if (isStopped != _isStoppedWithAll)
+        {
+            _isStoppedWithAll = isStopped;
+            Changed?.Invoke();
+        }
+    }
 
     private void Become(bool left)
     {

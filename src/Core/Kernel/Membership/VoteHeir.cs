@@ -1,6 +1,5 @@
 using Microkernel.Kernel.State;
 using Microkernel.Node.V1;
-using Kind = Microkernel.V1.Object.SpecOneofCase;
 
 namespace Microkernel.Kernel.Membership;
 
@@ -22,8 +21,7 @@ internal static class VoteHeir
         var stays = snapshot.Reports.GetValueOrDefault(other) is { Left: true, Shutdown: Shutdown.Unspecified }
             && quorum.AnsweredWithin(other, snapshot.Cluster.HeartbeatTimeout);
         // A node that was taken out by itself may be unplugged next.
-        var wereStoppedTogether = snapshot.Find(Kind.Node, leader)?.Metadata.Revision
-            == snapshot.Find(Kind.Node, other)?.Metadata.Revision;
+        var wereStoppedTogether = snapshot.Reports.GetValueOrDefault(leader) is { StoppedWithAll: true };
         return goes && stays && wereStoppedTogether && snapshot.RunsResources(other) && !quorum.JoinedAsWitness(other)
             ? other
             : null;

@@ -46,8 +46,7 @@ internal sealed class SchedulerInputs
         {
             Time = now,
             Quorate = quorate,
-            Forming = ClusterFormation.Waits(snapshot) || snapshot.OfKind(Object.SpecOneofCase.Node).Any(node =>
-                StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))),
+            Forming = ClusterFormation.Waits(snapshot) || WaitsAfterRestore(snapshot),
             Configuration = ConfigurationOf(snapshot),
             Agents = snapshot.Agents,
             Nodes =
@@ -64,6 +63,15 @@ internal sealed class SchedulerInputs
                     move.Value.To.Length > 0 ? null : move.Value.From)),
             ],
         };
+    }
+
+    /// <summary>A witness is waited for without a limit, which must not keep a lost host from being fenced.</summary>
+    private static bool WaitsAfterRestore(ClusterSnapshot snapshot)
+    {
+        var isAnyLost = snapshot.Members.Values.Any(member => member.State == MemberState.Unclean);
+        return snapshot.OfKind(Object.SpecOneofCase.Node).Any(node =>
+            StoreHistory.IsUnmet(snapshot.Members.GetValueOrDefault(node.Name()))
+            && (snapshot.RunsResources(node.Name()) || !isAnyLost));
     }
 
     public static ClusterConfiguration ConfigurationOf(ClusterSnapshot snapshot)

@@ -145,6 +145,21 @@ internal sealed partial class Mistakes
         script.Within(30, () => site.Places is "y@n2" or "y@n3");
     }
 
+    [Scenario(5, Hazards.Administration)]
+    public static void Backup_RestoredWithoutAWitnessAndAHost_TheHostIsStillFenced(Script script)
+    {
+        var site = new Mistakes(script);
+        var disasters = new Disasters(site._site, site._commands);
+        Expect(site.Apply("Node n4 = role: Witness"));
+        script.Wait(20);
+        disasters.BackUp();
+        script.World.Hosts.Skip(3).ToList().ForEach(Break);
+
+        disasters.Restore(_ => 0);
+
+        script.Within(180, () => site.First.Core?.Snapshot.Members.GetValueOrDefault("n5")?.Proof is not null);
+    }
+
     [Scenario(3, Hazards.Administration)]
     public static void Backup_InWhichAFencedNodeIsAWitness_ItsOldClaimBlocksNoStart(Script script)
     {

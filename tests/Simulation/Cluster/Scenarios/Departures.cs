@@ -17,6 +17,8 @@ internal static class Departures
         var left = script.World.Hosts.Single(host => host != gone);
         script.Ask(gone, core => core.Operations.SetLeave(new() { AllNodes = true, Leave = true }, Call));
         script.Within(60, () => script.World.Hosts.All(IsDown));
+        script.Wait(2);
+        script.Change(script.Leader, Kind.Node, gone.Name, found => found.Metadata.Labels["repair"] = "fan");
 
         script.ShutDown(gone);
         script.Wait(10);
@@ -80,6 +82,24 @@ internal static class Departures
         script.Change(Kind.Resource, "mail", found => found.Resource.Maintenance = false, force: true);
 
         script.Within(120, () => boards.LastAcceptedMs > 0 && script.AllRuns);
+    }
+
+    [Scenario(4)]
+    public static void Host_GoesWithAManagedResourceBelowOneInMaintenance_IsFenced(Script script)
+    {
+        var boards = Boards.Install(script).Boards;
+        var host = script.PlaceOf("web");
+        script.World.Harm.Changed();
+        script.World.Harm.Troubled(host);
+        script.Change(Kind.Resource, "web", found => found.Resource.Maintenance = true);
+        var request = new SetLeaveRequest { Node = host.Name, Leave = true, Force = true };
+        script.Ask(host, core => core.Operations.SetLeave(request, Call));
+        script.Wait(60);
+        Expect(host.Active.Contains("address"));
+
+        script.Isolate(host);
+
+        script.Within(120, () => boards.LastAcceptedMs > 0);
     }
 
     [Scenario(4)]
