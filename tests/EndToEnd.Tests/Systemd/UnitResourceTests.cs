@@ -74,9 +74,9 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
     [Fact]
     public async Task UnitAndMount_ThatTheOtherHostStartsAtBoot_RunOnlyWhereTheClusterSays()
     {
-        // The agent Filesystem insists on modprobe, which a container lacks.
+        // The agent Filesystem insists on tools that these hosts lack, and that a tmpfs does not need.
         await using var cluster = await TestCluster.StartAsync(new UnitStack(
-            "ln -s /bin/true /usr/local/sbin/modprobe\n"
+            "for tool in modprobe fuser; do ln -s /bin/true /usr/local/sbin/$tool; done\n"
             + Edit("counter.service", "[Service]\nExecStartPre=+touch /run/counted")));
         var first = await cluster.Stack.ServingAsync();
         var other = cluster.Beside(first);
@@ -95,7 +95,7 @@ public sealed class UnitResourceTests(KeptCluster kept) : SharedClusterTest(kept
             """, Cancellation);
 
         await other.RebootAsync(Cancellation);
-        await other.ShellAsync($"until mkctl maintenance off {other.Name}; do sleep 1; done", Cancellation);
+        await first.ShellAsync($"until mkctl maintenance off {other.Name}; do sleep 1; done", Cancellation);
         await cluster.WaitUntilWholeAsync();
 
         Assert.Equal("", await other.ShellAsync("ls /run/counted 2>&- || :; findmnt /mnt || :", Cancellation));
