@@ -1,6 +1,7 @@
 using Microkernel.Api.Admitting;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 
 namespace Microkernel.Core.Tests.Api;
@@ -34,13 +35,24 @@ public sealed class ConflictRuleTests
     }
 
     [Fact]
-    public void Hosts_AreAskedOnlyAboutWhatIsNewAndManaged()
+    public void Hosts_AreAskedAboutWhatIsNew_EvenInMaintenance()
     {
         var declared = WithAddress(Empty);
 
         Assert.Equal("front", Assert.Single(ConflictRule.Declared(Empty, declared)).Name);
         Assert.Empty(ConflictRule.Declared(declared, declared));
-        Assert.Empty(ConflictRule.Declared(Empty, WithAddress(Empty, ", managed: false")));
+        Assert.Single(ConflictRule.Declared(Empty, WithAddress(Empty, ", maintenance: true")));
+    }
+
+    [Theory]
+    [InlineData("shadow")]
+    [InlineData(RivalPacemaker.TakenOver)]
+    public void Hosts_AreNotAskedAboutWhatACutOverAdopts(string step)
+    {
+        var after = WithAddress(Empty).Declare("kind: Cluster\nspec: {}\n"
+            + $"metadata: {{ name: cluster, annotations: {{ '{RivalPacemaker.MigrationStep}': {step} }} }}");
+
+        Assert.Empty(ConflictRule.Declared(Empty, after));
     }
 
     [Theory]

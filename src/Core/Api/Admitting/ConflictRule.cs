@@ -9,13 +9,13 @@ namespace Microkernel.Api.Admitting;
 /// <summary>No resource is declared that conflicts with something on a host, by the word of its driver. Pure.</summary>
 internal static class ConflictRule
 {
-    /// <summary>The managed resources that are new, or have another agent or other parameters.</summary>
+    /// <summary>The resources that are new, or have another agent or other parameters.</summary>
     public static List<Declaration> Declared(ClusterSnapshot before, ClusterSnapshot after) =>
     [
         .. from next in after.OfKind(Kind.Resource)
            let old = before.Find(Kind.Resource, before.Renamed.NameOf(next.InstanceName()))?.Resource
            where old?.Agent != next.Resource.Agent || !old.Parameters.Equals(next.Resource.Parameters)
-           where after.IsManaged(next) && !CutOverRule.TakesOver(before, after)
+           where !CutOverRule.Adopts(before, after)
            select new Declaration
            {
                Name = next.Name(),

@@ -20,9 +20,9 @@ internal static class CutOverRule
             + "Finish with 'mkctl migrate take-over'");
     }
 
-    /// <summary>Whether a change takes the services over from Pacemaker as they are, or tries that out.</summary>
-    public static bool TakesOver(ClusterSnapshot before, ClusterSnapshot after) =>
-        IsTakenOver(after) && !IsTakenOver(before);
+    /// <summary>Whether a change is a step of a cut-over, which declares Pacemaker's services as they are.</summary>
+    public static bool Adopts(ClusterSnapshot before, ClusterSnapshot after) =>
+        RivalPacemaker.IsExpected(after.OfKind(Kind.Cluster)) || (IsTakenOver(after) && !IsTakenOver(before));
 
     /// <summary>The 'migrate check' of 0.2.0 tries a whole imported cluster, and knows no force.</summary>
     public static bool IsTrialOfImport(V1.ApplyRequest request, ClusterSnapshot now) =>

@@ -9,8 +9,8 @@ namespace Microkernel.Api.Admitting;
 /// <summary>Answers what a <see cref="NodeSurvey"/> asks about this host.</summary>
 internal sealed class HostAnswers(DriverRegistry drivers, TimeProvider time)
 {
-    /// <summary>A core whose answer is late counts as silent.</summary>
-    private static readonly TimeSpan DriverTimeout = TimeSpan.FromSeconds(1);
+    /// <summary>Enough for an idle driver to start on a busy host.</summary>
+    public static readonly TimeSpan DriverTimeout = TimeSpan.FromSeconds(10);
 
     public async Task<CheckResponse> OfAsync(CheckRequest request, CancellationToken ct)
     {
@@ -41,9 +41,14 @@ internal sealed class HostAnswers(DriverRegistry drivers, TimeProvider time)
             return await driver.Resources.FindConflictsAsync(
                 request, deadline: time.DeadlineAfter(DriverTimeout), cancellationToken: ct);
         }
+        catch (RpcException e) when (e.StatusCode == StatusCode.DeadlineExceeded)
+        {
+            const string Unknown = "its driver did not say in time whether it conflicts with anything. Try again";
+            return new() { Conflicts = { [request.Resources[0].Name] = Unknown } };
+        }
         catch (RpcException)
         {
-            // A driver that cannot tell has no objection.
+            // The driver looks for no conflicts, or does not run.
             return new();
         }
     }

@@ -66,7 +66,15 @@ internal sealed class NodeSurvey(
             return e is RpcException { StatusCode: StatusCode.Unimplemented } ? new CheckResponse() : null;
         }
 
-        async Task<CheckResponse> CheckAsync() =>
-            await nodes.For(node).CheckAsync(request, deadline: time.DeadlineAfter(Timeout), cancellationToken: ct);
+        // Only a node that is there is given the time that its drivers need.
+        async Task<CheckResponse> CheckAsync()
+        {
+            var asksDrivers = request.Declarations.Count > 0;
+            var answer = await CallAsync(asksDrivers ? new() : request, Timeout);
+            return asksDrivers ? await CallAsync(request, Timeout + HostAnswers.DriverTimeout) : answer;
+        }
+
+        async Task<CheckResponse> CallAsync(CheckRequest question, TimeSpan limit) =>
+            await nodes.For(node).CheckAsync(question, deadline: time.DeadlineAfter(limit), cancellationToken: ct);
     }
 }

@@ -10,7 +10,7 @@ internal static class TargetRule
 {
     public static IEnumerable<Objection> Check(ClusterSnapshot before, ClusterSnapshot after) =>
         from pair in AddressesBeforeTargets(after).Except(AddressesBeforeTargets(before))
-        where after.IsManaged(after.DeclarationOf(pair.Target)!) && !CutOverRule.TakesOver(before, after)
+        where !CutOverRule.Adopts(before, after)
         select new Objection(
             $"the address {pair.Address} would start before the target {pair.Target}. tgt drops initiators in between, "
             + "and they may never log in again. Start the address last");

@@ -32,7 +32,8 @@ internal sealed partial class BootCheck(UnitFiles units, string etc = "/etc") : 
             _ when resource.IsPlainClone => [],
             ["ocf", "heartbeat", "Filesystem"] => [Fstab.UnitOf(given.Text("directory") ?? "")],
             ["ocf", "heartbeat", "pgsql" or "pgsqlms"] => [DatabaseOf(given) is { } found ? UnitOf(found) : null],
-            ["ocf", "heartbeat", var type] => [.. PackagedService.ByAgent.GetValueOrDefault(type)?.NamesFor(given) ?? []],
+            ["ocf", "heartbeat", var type] =>
+                [.. PackagedService.ByAgent.GetValueOrDefault(type)?.NamesFor(given) ?? []],
             _ => [],
         };
         return names.OfType<string>().Select(units.FullName).OfType<string>();
