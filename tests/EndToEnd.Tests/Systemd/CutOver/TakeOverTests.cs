@@ -29,8 +29,14 @@ public sealed class TakeOverTests : LabTest
     /// <summary>Pacemaker was left in maintenance, so it does nothing meanwhile.</summary>
     private static async Task PacemakerStartedByHandIsNoticedAsync(PacemakerSite site)
     {
-        await site.Standby.ShellAsync(
-            "mv /etc/microkernel/pacemaker-off /root; systemctl start pacemaker", Cancellation);
+        var states = await site.Standby.ShellAsync("""
+            until [ -e /etc/microkernel/guarded-units/pacemaker.service ]; do sleep 0.1; done
+            mv /etc/microkernel/pacemaker-off /root
+            systemctl start pacemaker; systemctl is-active pacemaker || :
+            rm /etc/microkernel/guarded-units/pacemaker.service
+            systemctl start pacemaker; systemctl is-active pacemaker
+            """, Cancellation);
+        Assert.Equal("inactive\nactive", states);
         await WarnsOfPacemakerAsync(site, site.Standby);
         await site.TypeAsync("mkctl status");
         await site.Standby.ShellAsync(
