@@ -16,8 +16,11 @@ def install_ledger(pair, port="8081"):
 
 
 @contextmanager
-def new_script(pair, host, group, start=":", stop=":"):
-    """Adds a home-made agent to a group. In the end, the administrator corrects it and takes it out again."""
+def new_script(pair, host, group, start=":", stop=":", vouches=False):
+    """Adds a home-made agent to a group. In the end, the administrator corrects it and takes it out again.
+
+    It runs no process, so after a failed stop of what has run, only the administrator can vouch that it is gone.
+    """
     def write(start, stop):
         for one in pair.hosts:
             until(f"{one} to run", lambda: one.succeeds("true"))
@@ -36,7 +39,10 @@ def new_script(pair, host, group, start=":", stop=":"):
     finally:
         write(":", ":")
         # A stop of the faulty version may still be running, and fail after the first cleanup.
-        until("its stop", lambda: pair.attempt(host, "mkctl cleanup report; mkctl disable report --wait"), pause=5)
+        cleanup = "mkctl cleanup report"
+        if vouches:
+            cleanup = f"rm -f /run/report; {cleanup} --node {host} --i-know-it-is-stopped; {cleanup}"
+        until("its stop", lambda: pair.attempt(host, f"{cleanup}; mkctl disable report --wait"), pause=5)
         pair.do(host, f"mkctl set {group} spec.members={group}-ip,{group}-app; mkctl delete resource report --wait")
 
 
@@ -99,7 +105,7 @@ def new_member_cannot_stop(pair, host):
 
 @event(on="shop", often=0)
 def slow_stop_when_disabled(pair, host):
-    with new_script(pair, host, "shop", stop="sleep 25"):
+    with new_script(pair, host, "shop", stop="sleep 25", vouches=True):
         pair.do(host, "mkctl enable report --wait; mkctl disable report")
         sleep(30)
 
