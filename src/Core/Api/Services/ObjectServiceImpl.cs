@@ -18,7 +18,7 @@ namespace Microkernel.Api.Services;
 /// <summary>Applies, reads and deletes objects.</summary>
 internal sealed class ObjectServiceImpl(
     ClusterTracker tracker, ObjectWriter writer, ResourceRenamer renamer, DrillWarnings drill, AuditTrail trail,
-    ManifestParser manifests, FenceCorrections corrections)
+    ManifestParser manifests, FenceCorrections corrections, TimeProvider time)
     : ObjectService.ObjectServiceBase
 {
     public override async Task<ApplyResponse> Apply(ApplyRequest request, ServerCallContext context)
@@ -46,6 +46,11 @@ internal sealed class ObjectServiceImpl(
         AuditInterceptor.MarkWritten(context);
         var changed = request.Objects
             .Where((_, at) => response.Results[at].Change != ApplyResult.Types.Change.Unchanged).ToList();
+        if (!request.DryRun && changed.Exists(one => one is { FenceDevice: not null } or { FencingLevel: not null }))
+        {
+            await FirstDeviceChecks.WaitAsync(tracker, before, response.Revision, time, context.CancellationToken);
+        }
+
         if (request.Prune.Count > 0 || (changed.Count > 0 && !PreviewScopes.IsNeedless(before, plan, changed)))
         {
             var warnings = await drill.FindAsync(

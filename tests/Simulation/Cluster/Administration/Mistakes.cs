@@ -1,5 +1,6 @@
 using Google.Protobuf;
 using Microkernel.Kernel.Fencing;
+using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
@@ -234,6 +235,22 @@ internal sealed partial class Mistakes
         site.Second.KillCore();
         Expect(!site._commands.Call(site.First.Core!, new MoveRequest { Resource = "db", Node = "n2" }));
         script.Throughout(10, () => site.Places == "x@n1");
+    }
+
+    [Scenario(3, Hazards.Administration)]
+    public static void Host_BreaksAsSoonAsItsFenceDeviceWasChanged_IsFenced(Script script)
+    {
+        var site = new Mistakes(script);
+        var leader = site._site.Leader!;
+        var device = leader.Snapshot.OfKind(Kind.FenceDevice).Single().Clone();
+        device.FenceDevice.Parameters["ip"] = "10.0.0.99";
+        var other = script.World.Hosts
+            .First(host => host.Core != leader && leader.Snapshot.RunsResources(host.Name));
+
+        Expect(site._commands.Call(leader, new ApplyRequest { Objects = { device } }));
+        Break(other);
+
+        script.Within(90, () => leader.Snapshot.Members[other.Name].Proof is not null);
     }
 
     [Scenario(3, Hazards.Administration)]
