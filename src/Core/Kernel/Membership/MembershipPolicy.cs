@@ -205,10 +205,10 @@ internal sealed class MembershipPolicy(MembershipInput input, NodeEvidence node)
 
     /// <summary>
     /// Without startup fencing, a node whose core has never reported is waited for. So is one that only a backup calls
-    /// a witness, which may have become a host since, and cannot be fenced.
+    /// a witness, which may have become a host since, and cannot be fenced, until an operator gives it up.
     /// </summary>
     private MemberTransition? Lost(string reason) =>
-        node.IsWitness && StoreHistory.IsUnmet(node.Member) ? null
+        node.IsWitness && StoreHistory.IsUnmet(node.Member) && !Snapshot.Removals.ContainsKey(node.Node) ? null
         : node.IsWitness ? new(MemberEvent.Left, $"{reason}; a witness runs nothing")
         : IsNeverSeen && !Snapshot.Cluster.StartupFencing ? null
         : ShutdownGracePeriod.WaitFor(input, node) is { } wait ? new(MemberEvent.Awaited, wait)

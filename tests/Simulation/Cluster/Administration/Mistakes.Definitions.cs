@@ -146,7 +146,7 @@ internal sealed partial class Mistakes
     }
 
     [Scenario(5, Hazards.Administration)]
-    public static void Backup_RestoredWithoutAWitnessAndAHost_TheHostIsStillFenced(Script script)
+    public static void Backup_RestoredWithoutAWitnessAndAHost_TheHostIsFencedAndTheWitnessCanBeRemoved(Script script)
     {
         var site = new Mistakes(script);
         var disasters = new Disasters(site._site, site._commands);
@@ -158,6 +158,8 @@ internal sealed partial class Mistakes
         disasters.Restore(_ => 0);
 
         script.Within(180, () => site.First.Core?.Snapshot.Members.GetValueOrDefault("n5")?.Proof is not null);
+        Expect(site.Call(new RemoveNodeRequest { Node = "n4", WithReferences = true }));
+        script.Within(60, () => site.First.Core!.Snapshot.Members.ContainsKey("n4") is false);
     }
 
     [Scenario(3, Hazards.Administration)]
