@@ -52,11 +52,6 @@ internal sealed class LeaveRequests(
             return null;
         }
 
-        if (!leave && takeover is not null)
-        {
-            await kernel.InvokeAsync(takeover.RequireVote);
-        }
-
         try
         {
             var audit = trail.Begin(
@@ -74,6 +69,11 @@ internal sealed class LeaveRequests(
         {
             await KeepAsync(leave);
             return null;
+        }
+        catch (RpcException e) when (!leave && takeover is not null && e.StatusCode == StatusCode.Unavailable)
+        {
+            await kernel.InvokeAsync(takeover.RequireVote);
+            throw;
         }
     }
 
