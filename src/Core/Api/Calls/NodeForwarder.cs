@@ -33,7 +33,7 @@ internal sealed class NodeForwarder(INodeClients nodes, ClusterTracker tracker, 
             now => now.Members.GetValueOrDefault(node)?.State == Node.V1.MemberState.Offline, over.Token);
         var answer = gone.IsCompleted ? null : call(over.Token);
         var first = answer is null ? gone : await Task.WhenAny(answer, gone);
-        await over.CancelAsync();
+        over.Cancel();
         ct.ThrowIfCancellationRequested();
         return first == answer ? await answer : throw CallErrors.Precondition($"{node} is offline, and runs nothing");
     }
