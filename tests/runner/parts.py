@@ -1,4 +1,5 @@
 """Reads each parts.toml below tests/, and tells which part a test belongs to."""
+import fnmatch
 import os
 import re
 import tomllib
@@ -83,6 +84,13 @@ class Table:
                 if not any(reach(name, test) for test in tests):
                     yield f"part {part.name} names '{name}', and there is no such test"
                 claimed.add(name)
+
+    def stale_paths(self, files):
+        """A pattern that matches no file would silently keep its part from running."""
+        for part in self.parts.values():
+            for pattern in part.paths:
+                if not fnmatch.filter(files, pattern):
+                    yield f"part {part.name} has the path '{pattern}', and there is no such file"
 
 
 def reach(name, test):

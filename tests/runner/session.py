@@ -8,7 +8,7 @@ import time
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 
-from . import programs, steps
+from . import changes, programs, steps
 from .parts import QUICK, ROOT
 from .programs import LOGS, Outcome
 
@@ -88,6 +88,7 @@ class Session:
         faults = [f"{project} lists no tests: is it in Microkernel.sln?" for project, methods in self.methods.items() if not methods]
         tests = [f"{project}.{method}" for project, methods in self.methods.items() for method in methods]
         faults += self.table.faults(tests)
+        faults += self.table.stale_paths(changes.git("ls-files", "--cached", "--others", "--exclude-standard"))
         faults += self.release_check.faults(tests) if self.release_check else []
         self.table_faults = faults
         self.total.add(Outcome(failures=[f"parts.toml: {fault}" for fault in faults], passed=0 if faults else 1))

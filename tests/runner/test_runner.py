@@ -52,6 +52,10 @@ class PartsTests(unittest.TestCase):
         faults = list(self.table.faults(["Whole.Tests.Our.PowerTests.Host_Killed_IsGone"]))
         self.assertEqual(["part machines names 'Machines', and there is no such test"], faults)
 
+    def test_a_path_that_matches_no_file_is_a_fault(self):
+        faults = list(self.table.stale_paths(["src/Core/Api/Admission.cs"]))
+        self.assertEqual(["part stories has the path 'tests/Lab/*', and there is no such file"], faults)
+
     def test_the_release_check_runs_the_named_tests_with_the_packaged_programs(self):
         check = release.parse('parts = { power = [], machines = ["DiskTests.Mirror"] }', self.table)
         tests = ["A.PowerTests.Host_Off", "A.Machines.DiskTests.Mirror_Fails", "A.Machines.DiskTests.Array_Fails"]
