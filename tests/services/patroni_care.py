@@ -24,8 +24,9 @@ class CareTrial(PatroniTrial):
              "lower_setting", "restart_paused", "long_absence", "stale_copy", "accept_loss", "give_up_timeline",
              "put_back_older_copy", "recreate", "recreate_with_stale_copy", "recreate_with_damaged_copy",
              "recreate_with_missing_copy", "give_up_timeline_after_recreation", "cut_replica_in_copy",
-             "cut_primary_in_copy", "reinstall", "point_in_time", "major_upgrade"]
-    planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "recreate"]
+             "cut_primary_in_copy", "reinstall", "point_in_time", "major_upgrade", "restart_without_client",
+             "recreate_after_deleting_manifests"]
+    planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "restart_without_client", "recreate"]
 
     def check_tls(self, primary, _):
         plain = self.ask(primary, "select usename from pg_stat_ssl join pg_stat_activity using (pid) "
@@ -69,6 +70,26 @@ class CareTrial(PatroniTrial):
 
     def lower_setting(self, *_):
         self.restart_for("max_connections", 90)
+
+    def restart_without_client(self, primary, replica):
+        """mkctl is killed as soon as it has started the job."""
+        self.cluster.run(f"{self.database.patronictl} edit-config --force -p max_connections=200")
+        self.await_status("restart pending")
+        first = self.last_number()
+        primary.run("""jobs() { mkctl job list | grep -c 'restart the database'; }
+            before=$(jobs || :); mkctl restart patroni & client=$!
+            while [ "$(jobs || :)" = "$before" ]; do sleep 0.1; done; kill -KILL $client""")
+        expect(self.last_job()["state"] == "JOB_STATE_RUNNING", "the job had ended before its client")
+        until("the end of the job", lambda: self.last_job()["state"] != "JOB_STATE_RUNNING")
+        expect(self.last_job()["state"] == "JOB_STATE_SUCCEEDED", self.last_job())
+        values = each(self.hosts, lambda host: self.ask(host, "show max_connections"))
+        expect(values == ["200"] * len(values), f"max_connections is {values}")
+        expect(self.database.holders() == [replica], "it has not switched over")
+        self.await_writes()
+        expect(self.interruptions(first) == 1, f"{self.interruptions(first)} interruptions")
+
+    def last_job(self):
+        return json.loads(self.cluster.run("mkctl job list -o json"))["jobs"][-1]
 
     def restart_for(self, setting, value):
         self.cluster.run(f"{self.database.patronictl} edit-config --force -p {setting}={value}")
@@ -230,6 +251,14 @@ class CareTrial(PatroniTrial):
         self.delete()
         expect(self.promotions() <= before, f"the deletion led to {self.promotions() - before}")
         replica.run(f"rm {folder}/slow.conf; systemctl daemon-reload")
+        print(self.declare_again(), flush=True)
+
+    def recreate_after_deleting_manifests(self, *_):
+        """All objects go at once, as with `apply --prune`."""
+        self.cluster.run("""mkctl get all -l postgres=patroni -o yaml >/root/database.yaml
+            mkctl delete -f /root/database.yaml --wait; mkctl delete secret patroni-passwords patroni-tls""")
+        expect(not any(host.succeeds("pgrep -x 'patroni|postgres'") for host in self.hosts), "it still runs")
+        expect(self.database.holders() == [], "its address is left")
         print(self.declare_again(), flush=True)
 
     def recreate_with_stale_copy(self, primary, replica):

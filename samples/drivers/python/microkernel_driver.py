@@ -57,9 +57,9 @@ def answering(method):
 class Result:
     """How an action ended."""
 
-    def __init__(self, outcome, state, reason="", exit_code=0, output=""):
+    def __init__(self, outcome, state, reason="", exit_code=0, output="", results=None):
         self.outcome, self.state, self.reason = outcome, state, reason
-        self.exit_code, self.output = exit_code, output
+        self.exit_code, self.output, self.results = exit_code, output, results or {}
 
 
 class Session:
@@ -293,7 +293,10 @@ def check_parameters(request):
 
 
 class Driver(driver_pb2_grpc.DriverServiceServicer, resource_pb2_grpc.ResourceServiceServicer):
-    """Serves a set of agents. An agent has `name`, `describe()` and `execute(action, resource, parameters, deadline)`."""
+    """Serves a set of agents. An agent has `name`, `describe()` and `execute(action, resource, parameters, deadline)`.
+
+    One that describes commands also has `instruct(command, resource, arguments, deadline)`.
+    """
 
     def __init__(self, name, version, agents):
         self.name, self.version = name, version
@@ -459,18 +462,27 @@ class Driver(driver_pb2_grpc.DriverServiceServicer, resource_pb2_grpc.ResourceSe
         began = time.monotonic()
         answer = resource_pb2.ExecuteResponse()
         answer.started.GetCurrentTime()
-        result = self.call(agent, request.action, request.resource, parameters, seconds)
+        is_command = request.action == resource_pb2.RESOURCE_ACTION_NOTIFY and "command" in request.meta
+        if is_command and hasattr(agent, "instruct"):
+            result = self.attempt(agent.instruct, request.meta["command"], request.resource, request.meta, seconds)
+        else:
+            result = self.call(agent, request.action, request.resource, parameters, seconds)
         answer.duration.FromNanoseconds(int((time.monotonic() - began) * 1e9))
         answer.outcome, answer.state, answer.reason = result.outcome, result.state, result.reason
         answer.exit_code, answer.output = result.exit_code, result.output[-4096:]
+        answer.results.update(result.results)
         self.publish(request.resource, result)
         return answer
 
     def call(self, agent, action, resource, parameters, seconds):
         name = resource_pb2.ResourceAction.Name(action).removeprefix("RESOURCE_ACTION_").lower()
         self.executed[agent.name, name] += 1
+        return self.attempt(agent.execute, name, resource, parameters, seconds)
+
+    @staticmethod
+    def attempt(method, name, resource, values, seconds):
         try:
-            return agent.execute(name, resource, parameters, time.monotonic() + seconds)
+            return method(name, resource, values, time.monotonic() + seconds)
         except Refusal:
             raise
         except TimeoutError:

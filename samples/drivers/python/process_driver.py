@@ -18,6 +18,7 @@ from microkernel_driver import Result  # noqa: E402
 
 STARTED = Result(resource_pb2.OUTCOME_OK, driver_pb2.RESOURCE_STATE_STARTED)
 STOPPED = Result(resource_pb2.OUTCOME_OK, driver_pb2.RESOURCE_STATE_STOPPED)
+SIGNALS = {"HUP": signal.SIGHUP, "USR1": signal.SIGUSR1, "USR2": signal.SIGUSR2, "CONT": signal.SIGCONT}
 
 
 def start_of(process):
@@ -47,10 +48,27 @@ class DaemonAgent:
                 agent_pb2.Parameter(name="arguments", type=agent_pb2.PARAMETER_TYPE_STRING,
                                     summary="Its arguments, with blanks between."),
             ],
-            actions=[agent_pb2.AgentAction(name=name) for name in ("start", "stop", "monitor")])
+            actions=[agent_pb2.AgentAction(name=name) for name in ("start", "stop", "monitor")],
+            commands=[agent_pb2.AgentCommand(
+                name="signal", summary="Send a signal", warning="A program that does not handle the signal may end.",
+                arguments=[agent_pb2.Parameter(name="name", type=agent_pb2.PARAMETER_TYPE_SELECT, required=True,
+                                               options=SIGNALS, summary="The signal.")])])
+
+    def record_of(self, resource):
+        return os.path.join(self.folder, urllib.parse.quote(resource, safe="") + ".pid")
+
+    def instruct(self, command, resource, arguments, _deadline):
+        process, number = self.find(self.record_of(resource)), SIGNALS.get(arguments.get("name"))
+        if command != "signal" or not number:
+            return Result(resource_pb2.OUTCOME_FAILED, driver_pb2.RESOURCE_STATE_UNSPECIFIED,
+                          f"expected the command signal, with one of {', '.join(SIGNALS)} as its name")
+        if not process:
+            return Result(resource_pb2.OUTCOME_FAILED, driver_pb2.RESOURCE_STATE_STOPPED, "there is no such process")
+        os.kill(process, number)
+        return Result(resource_pb2.OUTCOME_OK, driver_pb2.RESOURCE_STATE_UNSPECIFIED, results={"pid": str(process)})
 
     def execute(self, action, resource, parameters, deadline):
-        record = os.path.join(self.folder, urllib.parse.quote(resource, safe="") + ".pid")
+        record = self.record_of(resource)
         if action == "start":
             return self.start(record, parameters)
         if action == "stop":

@@ -89,9 +89,8 @@ internal sealed class DrbdAgent : IResourceAgent, IDisposable
                 break;
             // The peer's writes wait for the answer, so the watch reports the new state.
             case ResourceAction.Notify when Outdating.IsAskedBy(operation):
-                return new ResourceResult(
-                    Outcome.Ok, ResourceState.Unspecified,
-                    await Outdating.RunAsync(resource, _parts, cancellationToken));
+                return CommandAnswer.Of(
+                    ResourceState.Unspecified, "copy", await Outdating.RunAsync(resource, _parts, cancellationToken));
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "repair":
                 await observer.RepairAsync(resource, operation.Meta.GetValueOrDefault("keep", ""), cancellationToken);
                 break;

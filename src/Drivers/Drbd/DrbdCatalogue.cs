@@ -84,6 +84,16 @@ internal static class DrbdCatalogue
             Action("start", 240), Action("stop", 100), Action("monitor", 20), Action("promote", 90),
             Action("demote", 90), Action("reload", 60), Action("notify", 90),
         },
+        Commands =
+        {
+            Verify(),
+            new AgentCommand
+            {
+                Name = "resize",
+                Summary = "Take the new size",
+                Warning = "The disks beneath it must have grown on every node.",
+            },
+        },
     }.RestartsOnlyFor(
         "resource", "dialect", "address", "address-to.PEER", "node-id", "host", "volume.N.device", "volume.N.disk",
         "volume.N.meta-disk");
@@ -128,6 +138,14 @@ internal static class DrbdCatalogue
         Type = ParameterType.String,
         Family = true,
         Summary = $"Any other option X of the section {name[..^2]}, drbd.conf(5).",
+    };
+
+    public static AgentCommand Verify() => new()
+    {
+        Name = "verify",
+        Summary = "Compare the copies",
+        Warning = "They are read block by block while they are used, which takes disk and network time. "
+            + "A difference appears as a problem.",
     };
 
     public static Parameter Required(Parameter parameter)

@@ -17,6 +17,13 @@ internal sealed class CoreClient(IDriverSession session)
             .GetFactsAsync(new() { WithResources = true }, options).ResponseAsync,
         ended);
 
+    /// <summary>It waits for the resource's turn, so only the caller limits it.</summary>
+    public Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken ended) =>
+        CallAsync(
+            (core, _) => new NodeDriverService.NodeDriverServiceClient(core)
+                .InstructResourceAsync(request, cancellationToken: ended).ResponseAsync,
+            ended);
+
     /// <summary>Does what "mkctl disable" does, for a guest that is given by its name in libvirt.</summary>
     public Task DisableAsync(string guest, CancellationToken ended) => CallAsync(
         async (core, options) =>

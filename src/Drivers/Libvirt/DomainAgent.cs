@@ -124,13 +124,12 @@ internal sealed partial class DomainAgent : IResourceAgent
                 _running.Forget(guest);
                 return new(Outcome.Ok, ResourceState.Stopped);
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-console":
-                var offer = TunnelOffer.Make(
+                return TunnelOffer.Make(
                     operation, connections: 1,
                     streams => TunnelOffer.JoinAsync(streams[0], _files.ConsoleOf(guest.Name), CancellationToken.None));
-                return new(Outcome.Ok, ResourceState.Started, offer);
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
                 var backup = _running.Backups.Request(guest, operation.Meta.GetValueOrDefault("directory"));
-                return new(Outcome.Ok, ResourceState.Started, backup);
+                return CommandAnswer.Of(ResourceState.Started, "backup", backup);
             default:
                 break;
         }

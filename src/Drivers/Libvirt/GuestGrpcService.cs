@@ -56,6 +56,14 @@ internal sealed class GuestGrpcService(
         };
     });
 
+    public override Task<StartGuestBackupResponse> StartGuestBackup(
+        StartGuestBackupRequest request, ServerCallContext context) => AnswerAsync(async () =>
+    {
+        var (core, ct) = (new CoreClient(session), context.CancellationToken);
+        var order = BackupOrder.For(request, await core.FactsAsync(ct), session.Cluster);
+        return new StartGuestBackupResponse { Backup = BackupOrder.RunOf(order, await core.InstructAsync(order, ct)) };
+    });
+
     public override Task<ListGuestBackupsResponse> ListGuestBackups(
         ListGuestBackupsRequest request, ServerCallContext context) => AnswerAsync(async () =>
     {

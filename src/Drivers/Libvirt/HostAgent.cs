@@ -71,12 +71,16 @@ internal sealed class HostAgent(
                 var memory = MemoryChannel.Accept(operation.Meta);
                 var offer = TunnelOffer.Make(
                     operation, Connections.Count(memory), streams => receive(Connections.Of(streams, memory)));
-                return new(Outcome.Ok, ResourceState.Started, memory is null ? offer : $"{MemoryChannel.Name} {offer}");
+                return memory is null ? offer : offer with
+                {
+                    Reason = $"{MemoryChannel.Name} {offer.Reason}",
+                    Results = new Dictionary<string, string>(offer.Results) { [MemoryChannel.Name] = "true" },
+                };
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
                 var backup = await stopped.RequestAsync(
                     operation.Meta.GetValueOrDefault("guest", ""), operation.Meta.GetValueOrDefault("directory"),
                     cancellationToken);
-                return new(Outcome.Ok, ResourceState.Started, backup);
+                return CommandAnswer.Of(ResourceState.Started, "backup", backup);
             default:
                 break;
         }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Microkernel.Driver;
+using Microkernel.Driver.V1;
 using Microkernel.Rpc;
 
 namespace Microkernel.Drivers.Libvirt;
@@ -12,19 +13,21 @@ internal static class TunnelOffer
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
-    /// <summary>Starts to listen, and returns the command's answer: "PORT FINGERPRINT ADDRESS...".</summary>
+    /// <summary>Starts to listen, and returns the command's answer.</summary>
     /// <param name="order">The command, with the caller's "fingerprint".</param>
     /// <param name="connections">How many the caller opens, one after the other.</param>
     /// <param name="serve">Uses them, after the command has ended.</param>
-    public static string Make(ResourceOperation order, int connections, Func<IReadOnlyList<Stream>, Task> serve)
+    public static ResourceResult Make(ResourceOperation order, int connections, Func<IReadOnlyList<Stream>, Task> serve)
     {
         var caller = order.Meta.GetValueOrDefault("fingerprint")
             ?? throw new AgentArgumentException("meta[\"fingerprint\"]", "must be given");
         var listener = Listen();
         var tunnel = new Tunnel();
-        var answer = $"{((IPEndPoint)listener.LocalEndpoint).Port} {tunnel.Fingerprint}";
+        var address = new TunnelAddress(
+            ((IPEndPoint)listener.LocalEndpoint).Port, tunnel.Fingerprint,
+            [.. order.Nodes.SelectMany(node => node.Addresses)]);
         _ = ServeAsync(listener, tunnel, caller, connections, serve);
-        return string.Join(' ', order.Nodes.SelectMany(node => node.Addresses).Prepend(answer));
+        return new(Outcome.Ok, ResourceState.Started, address.Reason) { Results = address.Results };
     }
 
     /// <summary>Joins a connection with a Unix socket of this host until either ends.</summary>

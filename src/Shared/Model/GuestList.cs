@@ -30,8 +30,21 @@ public static class GuestList
             Disabled = seen.Disabled,
             Addresses = { addresses.Split(' ', StringSplitOptions.RemoveEmptyEntries) },
             LastBackup = backup is { } seconds ? new Timestamp { Seconds = seconds } : null,
+            BackupRuns = { status.Nodes.Select(host => BackupOn(host, domain)).OfType<GuestBackupRun>() },
         };
     }
+
+    /// <summary>Reads "ID running PERCENT", "ID done PATH" or "ID failed REASON".</summary>
+    private static GuestBackupRun? BackupOn(NodeStatus host, string domain) =>
+        host.Attributes.GetValueOrDefault($"backup:{domain}")?.Split(' ', 3) switch
+        {
+            _ when !host.IsPresent() => null,
+            [var id, "running", var share] when uint.TryParse(share, out var percent) =>
+                new() { Node = host.Name, Id = id, Percent = percent },
+            [var id, "done", var path] => new() { Node = host.Name, Id = id, Path = path },
+            [var id, "failed", var reason] => new() { Node = host.Name, Id = id, Failure = reason },
+            _ => null,
+        };
 
     /// <summary>A backup of another series is that of an earlier guest with this name.</summary>
     private static long? TimeIn(string? report, string series) =>

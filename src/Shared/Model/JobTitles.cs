@@ -14,6 +14,9 @@ public static class JobTitles
         { ReplaceDisk: { } replace } => $"replace a disk of {replace.Pool}",
         { RevertGuest: { } revert } => $"put the guest {revert.Guest} back to a backup",
         { RepairArray: { } repair } => $"repair the array {repair.Resource}",
+        { RestartDatabase: { } restart } => $"restart the database {restart.Database}",
+        { DeleteDatabase: { } delete } => $"delete the database {delete.Database}",
+        { ResolvePool: { } resolve } => $"resolve the pool {resolve.Pool}",
         _ => "work of a later version",
     };
 

@@ -36,6 +36,10 @@ public static class StorageReports
     public static VolumeReplica? EffectiveVolume(this NodeStatus node, string name) =>
         node.Volumes.GetValueOrDefault(name) ?? ReadVolume(node.Attributes.GetValueOrDefault($"volume:{name}"));
 
+    /// <summary>Tells whether a node's copy of a volume is known to be current, so that it may be used.</summary>
+    public static bool MayPromote(this NodeStatus node, string volume) =>
+        node.Attributes.ContainsKey($"promotion:{volume}");
+
     /// <summary>Reads "508 440 data=64".</summary>
     private static PoolSpace? ReadPool(string? text)
     {

@@ -22,6 +22,9 @@ internal sealed record GatewayReport(string Score)
     /// <inheritdoc cref="Patroni.PatroniKeys.LastRestartOf"/>
     public string LastRestart { get; init; } = "";
 
+    /// <summary>The settings that wait for the member's restart; empty for none.</summary>
+    public string PendingSettings { get; init; } = "";
+
     /// <summary>For keys that are not Patroni's, or not yet.</summary>
     public static GatewayReport OfKey(string key, LastLeader? leader, string node) =>
         leader is null ? new(Never) { Obstacle = new("MK-GATEWAY-NO-LEADER", $"no client has taken {key} yet") }
@@ -50,6 +53,8 @@ internal sealed record GatewayReport(string Score)
         ResourceObstacle.Attribute(resource, Obstacle),
         new() { Name = $"detail:{resource}", Value = Detail },
         new() { Name = $"promotion:{resource}", Value = Score },
+        // Before the restart's id, so that whoever waits for that id reads what the restart has left pending.
+        new() { Name = $"restart-pending:{resource}", Value = PendingSettings },
         new() { Name = $"restarted:{resource}", Value = LastRestart },
     ];
 }

@@ -32,6 +32,8 @@ public sealed class ScriptedCluster : IAsyncDisposable
         _server = builder.Build();
         _server.MapGrpcService<ScriptedObjects>();
         _server.MapGrpcService<ScriptedRecipes>();
+        _server.MapGrpcService<ScriptedJobs>();
+        _server.MapGrpcService<ScriptedGuests>();
         _server.MapGrpcService<ScriptedStatus>();
         _server.MapGrpcService<ScriptedOperations>();
         _server.MapGrpcService<ScriptedNodes>();

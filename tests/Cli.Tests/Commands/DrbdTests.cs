@@ -14,12 +14,9 @@ public class DrbdTests
 
         Assert.Equal(
             "vapp2 throws its changes away and takes those of vapp1.\nvapp1 keeps its data.\n", run.Output);
-        Assert.Equal(["vapp2", "vapp1"], Instructions(cluster).Select(request => request.Node));
-        Assert.All(Instructions(cluster), request =>
-        {
-            Assert.Equal("resolve", request.Command);
-            Assert.Equal("vapp1", request.Arguments["keep"]);
-        });
+        var request = Assert.Single(Instructions(cluster));
+        Assert.Equal(["vapp2", "vapp1"], request.NextNodes.Prepend(request.Node));
+        Assert.Equal(("resolve", "vapp1"), (request.Command, request.Arguments["keep"]));
     }
 
     [Theory]
@@ -36,18 +33,6 @@ public class DrbdTests
         var run = await cluster.RunAsync("drbd", "outdate", "disk", "--node", "vapp2", "--for", "vapp1");
 
         Assert.Equal((exitCode, "vapp2"), (run.ExitCode, Assert.Single(Instructions(cluster)).Node));
-    }
-
-    [Fact]
-    public async Task Resolve_OnACoreThatInstructsAllNodes_IsOneCall()
-    {
-        await using var cluster = await StartAsync();
-        cluster.Answer<InstructResourceRequest>(
-            _ => new InstructResourceResponse { Succeeded = true, NextNodesInstructed = 1 });
-
-        await cluster.RunAsync("drbd", "resolve", "disk", "--keep", "vapp1");
-
-        Assert.Equal(["vapp1"], Assert.Single(Instructions(cluster)).NextNodes);
     }
 
     [Fact]

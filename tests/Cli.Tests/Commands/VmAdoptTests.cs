@@ -1,8 +1,8 @@
-using Microkernel.Cli.Commands.Guests;
-using Microkernel.Cli.Failures;
 using Microkernel.Cli.Tests.Cluster;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows;
+using Microkernel.Workflows.Recipes;
 using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Tests.Commands;
@@ -109,15 +109,15 @@ public sealed class VmAdoptTests : IDisposable
     [InlineData("</devices>", "<tpm/></devices>", "<tpm>")]
     public void Guest_ThatWouldLoseSomething_IsRefusedWithTheReason(string part, string changed, string words)
     {
-        var failure = Assert.Throws<CommandFailure>(() => LibvirtDefinition.Read("mail.xml", With(part, changed)));
+        var failure = Assert.Throws<MistakeException>(() => LibvirtDefinition.Read(With(part, changed)));
 
-        Assert.Contains(words, Assert.Single(failure.Details), StringComparison.Ordinal);
+        Assert.Contains(words, Assert.Single(failure.Mistake.Details), StringComparison.Ordinal);
     }
 
     [Fact]
     public void Disk_FromWhichTheGuestBoots_BecomesTheFirstVolume() => Assert.Equal(
         ["/images/data.raw", "/images/mail.qcow2"],
-        LibvirtDefinition.Read("mail.xml", With("<target dev='vdb'", "<boot order='1'/><target dev='vdb'")).Images);
+        LibvirtDefinition.Read(With("<target dev='vdb'", "<boot order='1'/><target dev='vdb'")).Images);
 
     private static string With(string part, string changed) => Mail.Replace(part, changed, StringComparison.Ordinal);
 

@@ -30,38 +30,38 @@ public sealed class VmListTests
         Assert.Contains(words, (await cluster.RunAsync(line.Split(' '))).Error, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Backup_OfAStoppedGuest_IsAskedOfAHostWithCurrentCopies()
+    [Theory]
+    [InlineData("1", ExitCodes.Ok, "backed up to /b/1 on b")]
+    [InlineData("2", ExitCodes.Failed, "failed on a: the disk is full")]
+    public async Task Backup_EndsAsItsHostReports(string id, int exitCode, string words)
     {
         await using var cluster = await StartAsync();
-        cluster.Answer<InstructResourceRequest>(_ => new InstructResourceResponse { Succeeded = true, Reason = "1" });
+        cluster.Answer<StartGuestBackupRequest>(
+            _ => new StartGuestBackupResponse { Backup = new() { Node = id == "1" ? "b" : "a", Id = id } });
 
         var run = await cluster.RunAsync("vm", "backup", "mail");
 
-        var request = cluster.Requests.OfType<InstructResourceRequest>().Single();
-        Assert.Equal(("b", "libvirt", "mail"), (request.Node, request.Resource, request.Arguments["guest"]));
-        Assert.Contains("backed up to /b/1 on b", run.Output, StringComparison.Ordinal);
+        Assert.Equal(exitCode, run.ExitCode);
+        Assert.Contains(words, run.Output + run.Error, StringComparison.Ordinal);
     }
 
-    private static async Task<ScriptedCluster> StartAsync() => (await ScriptedCluster.StartAsync())
-        .Answer<ListRequest>(_ => new ListResponse
-        {
-            Objects =
-            {
-                GuestObjects.Guest("web", new() { ["backup-series"] = "new" }),
-                GuestObjects.Guest("mail", new() { ["address"] = "10.1.4.9/24", ["volumes"] = "m" }),
-            },
-        })
-        .Answer<GetStatusRequest>(_ => GetStatusResponse.Parser.ParseJson("""
+    private static async Task<ScriptedCluster> StartAsync()
+    {
+        var declared = GuestObjects.Guest("web", new() { ["backup-series"] = "new" })
+            .Concat(GuestObjects.Guest("mail", new() { ["address"] = "10.1.4.9/24", ["volumes"] = "m" }));
+        var status = GetStatusResponse.Parser.ParseJson("""
             { "quorate": true,
               "resources": [
                 { "name": "web", "state": "RUN_STATE_STARTED", "nodes": ["a"] },
-                { "name": "mail", "state": "RUN_STATE_STOPPED", "disabled": true },
-                { "name": "libvirt", "nodes": ["a", "b"] }],
+                { "name": "mail", "state": "RUN_STATE_STOPPED", "disabled": true }],
               "nodes": [
                 { "name": "a", "state": "NODE_STATE_ONLINE",
-                  "attributes": { "addresses:web": "10.1.4.20 2001:db8::1", "backed-up:web": "1800000000 new" } },
-                { "name": "b", "state": "NODE_STATE_ONLINE", "attributes": { "backed-up:web": "1900000000 old",
-                  "promotion:m": "10000", "backup:mail": "1 done /b/1" } }] }
-            """));
+                  "attributes": { "addresses:web": "10.1.4.20 2001:db8::1", "backed-up:web": "1800000000 new",
+                    "backup:mail": "2 failed the disk is full" } },
+                { "name": "b", "state": "NODE_STATE_ONLINE",
+                  "attributes": { "backed-up:web": "1900000000 old", "backup:mail": "1 done /b/1" } }] }
+            """);
+        return (await ScriptedCluster.StartAsync())
+            .Answer<ListGuestsRequest>(_ => new ListGuestsResponse { Guests = { GuestList.Of(declared, status) } });
+    }
 }

@@ -63,7 +63,7 @@ internal sealed class Site : IClusterReader
 
     private static InstructResourceResponse Measure(InstructResourceRequest request) =>
         (request.Arguments["image"], request.Node) is ("/cd.iso", _) or ("/image", "vapp2")
-            ? new() { Succeeded = true, Reason = "24" }
+            ? new() { Succeeded = true, Results = { ["size-mib"] = "24" } }
             : request.Arguments["image"] == "/odd" ? new() { Succeeded = true, Reason = "large" }
             : new() { Reason = "no such file" };
 }

@@ -12,11 +12,14 @@ public class JobPolicyTests
 
     [Theory]
     [InlineData("rebalance", null)]
+    [InlineData("restartDatabase", null)]
+    [InlineData("resolvePool", null)]
+    [InlineData("deleteDatabase", StatusCode.PermissionDenied)]
     [InlineData("patch", StatusCode.PermissionDenied)]
     [InlineData("destroyVolume", StatusCode.PermissionDenied)]
     [InlineData("replaceDisk", StatusCode.PermissionDenied)]
     [InlineData("repairArray", StatusCode.PermissionDenied)]
-    public void Operator_MayOnlyRebalance(string work, StatusCode? code)
+    public void Operator_MayStartOnlyTheJobsWhoseStepsTheRoleAllows(string work, StatusCode? code)
     {
         var refusal = Record.Exception(() => JobPolicy.Authorize(Operator, Spec($"'{work}': {{}}")));
 

@@ -36,6 +36,16 @@ public class DriverReportedProblemsTests
     }
 
     [Fact]
+    public void Problem_WithAHeadline_KeepsItApartFromTheRemedy()
+    {
+        const string Report = "warning MINE-SLOW db lags. | Run: top | head | headline: db is slow";
+
+        var problem = Assert.Single(ProblemsOf(Reporting(Running, "a", Report)));
+
+        Assert.Equal(("db is slow", "Run: top | head"), (problem.Headline, problem.Remedy));
+    }
+
+    [Fact]
     public void Problem_OfANodeThatIsOffline_IsNotListed() =>
         Assert.Empty(ProblemsOf(Reporting(Running, "b", SplitBrain).Member("b", MemberState.Offline)));
 

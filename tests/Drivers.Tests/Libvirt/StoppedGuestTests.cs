@@ -47,6 +47,27 @@ public sealed class StoppedGuestTests
         Assert.Matches("open on n2", StoppedGuests.Against(Guest, _facts, "n1"));
     }
 
+    [Fact]
+    public void RequestedBackup_GoesToTheHostWithCompleteCopies()
+    {
+        _facts.Resources[0].Parameters.Add(new Dictionary<string, string> { ["memory"] = "1G", ["volumes"] = "web" });
+        _facts.Hosts[1].Attributes["volume:web"] = "8 Secondary partial";
+
+        var order = BackupOrder.For(new() { Guest = "web" }, _facts, "cluster");
+
+        Assert.Equal(("n2", "libvirt", "web"), (order.Node, order.Resource, order.Arguments["guest"]));
+    }
+
+    [Fact]
+    public void RequestedBackup_OfARunningGuest_GoesToThatGuest()
+    {
+        _facts.Resources[0].States["n2"] = ResourceState.Started;
+
+        var order = BackupOrder.For(new() { Guest = "web", Directory = "/b" }, _facts, "cluster");
+
+        Assert.Equal(("n2", "web", "/b"), (order.Node, order.Resource, order.Arguments["directory"]));
+    }
+
     [Theory]
     [InlineData(null, 180, 120)]
     [InlineData(10, 180, 10)]

@@ -84,6 +84,7 @@ internal static class CommandTree
             new AgentListCommand(environment),
             new AgentShowCommand(environment),
             new AgentTestCommand(environment),
+            new AgentRunCommand(environment),
         });
         root.Add(new Command("notify", "Notifications: mail, webhooks, SNMP traps and scripts, declared as Alerts.")
         {

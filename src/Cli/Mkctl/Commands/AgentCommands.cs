@@ -113,6 +113,7 @@ internal sealed class AgentShowCommand : AgentCommand
         }
 
         Write(session, actions);
+        Write(session, AgentRunCommand.TableOf(agent));
     }
 
     private static void Write(CommandSession session, TextTable table)

@@ -78,13 +78,7 @@ internal sealed class DrbdCommand : ClusterCommand
 
         // Who gives in goes first: it waits for the other one. Any node with a copy can begin what concerns all.
         List<string> ordered = [.. keep is null ? nodes.Take(1) : nodes.OrderBy(node => node == keep)];
-        var answer = new InstructResourceResponse();
-        // All in one call; a core of an earlier version instructs the first alone.
-        for (var done = 0; done < ordered.Count; done += 1 + (int)answer.NextNodesInstructed)
-        {
-            answer = await InstructAsync(session, resource, ordered[done..], keep, cancellation);
-        }
-
+        var answer = await InstructAsync(session, resource, ordered, keep, cancellation);
         var told = ordered.ConvertAll(node => keep switch
         {
             null => $"{resource}: {Name} began on {node}; follow it with 'mkctl status'.",

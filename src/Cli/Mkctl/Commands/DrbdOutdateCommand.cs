@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Model.Reports;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands;
@@ -69,7 +70,7 @@ internal sealed class DrbdOutdateCommand : ClusterCommand
         {
             var mayRetry = time.GetElapsedTime(began) < (session.GivenTimeout ?? RetryTime);
             var answer = await TryAsync(session, request, mayRetry, cancellation);
-            if (answer is { Succeeded: true, Reason: "outdated" })
+            if (answer is not null && answer.IsOutdated())
             {
                 session.Print(
                     answer, [$"Resource/{request.Resource}"],
@@ -77,7 +78,7 @@ internal sealed class DrbdOutdateCommand : ClusterCommand
                 return ExitCodes.Ok;
             }
 
-            if (answer is not null && !(mayRetry && answer is { Succeeded: true, Reason: "connected" }))
+            if (answer is not null && !(mayRetry && answer.IsStillConnected()))
             {
                 throw new CommandFailure(
                     ExitCodes.Refused, $"The copy on {request.Node} is not marked: {ObjectionIn(answer)}.");
@@ -90,7 +91,7 @@ internal sealed class DrbdOutdateCommand : ClusterCommand
     private static string ObjectionIn(InstructResourceResponse answer) => answer switch
     {
         { Succeeded: false } => answer.Reason,
-        { Reason: "connected" } => "it is connected to its peer",
+        _ when answer.IsStillConnected() => "it is connected to its peer",
         _ => "its driver has no such command",
     };
 

@@ -1,3 +1,5 @@
+using Grpc.Core;
+
 namespace Microkernel.Cli.Failures;
 
 /// <summary>Ends a command with a message, an exit code and what to do next.</summary>
@@ -16,6 +18,9 @@ internal sealed class CommandFailure(
 
     /// <summary>Gets whether the cluster does not know the call, as a core of an earlier version does not.</summary>
     public bool IsUnknownCall { get; init; }
+
+    /// <summary>Gets the code with which a server has refused the call; null for any other failure.</summary>
+    public StatusCode? Refusal { get; init; }
 
     /// <summary>Creates a failure of the command line: an option or argument, its value, what was expected.</summary>
     public static CommandFailure Usage(string option, string? value, string expected) =>

@@ -43,6 +43,7 @@ internal static partial class RpcFailures
             _ => new CommandFailure(ExitCode(e.StatusCode), Sentence(e), Next(e.StatusCode), Violations(e))
             {
                 IsUnknownCall = e.StatusCode == StatusCode.Unimplemented,
+                Refusal = e.StatusCode,
             },
         };
     }

@@ -3,6 +3,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Model;
 using Microkernel.V1;
 using Microkernel.Workflows.Jobs;
 
@@ -133,8 +134,9 @@ internal sealed class JobClient(CommandSession session)
                 "Starting the job", (invoker, options) => Jobs(invoker).StartJobAsync(new() { Spec = spec }, options),
                 CancellationToken.None)).Job;
         }
-        catch (CommandFailure e) when (e.IsUnknownCall)
+        catch (CommandFailure e) when (e.IsUnknownCall || (e.Refusal == StatusCode.InvalidArgument && spec.IsNew()))
         {
+            // A core of the previous release finds no work in a new job.
             return null;
         }
     }
@@ -160,6 +162,10 @@ internal sealed class JobClient(CommandSession session)
         if (job.Spec.Patch is not null)
         {
             session.Remark("Not all nodes run microkernel-jobs, so the patch stops if this command ends.");
+        }
+        else if (job.Spec.RestartDatabase is not null)
+        {
+            session.Remark("Not all nodes can run this job, so the restart stops if this command ends.");
         }
 
         var stepper = new JobStepper(new LocalJobCalls(session, cancellation), Time);

@@ -28,7 +28,7 @@ internal sealed class LocalJobCalls(CommandSession session, CancellationToken ca
             {
                 _ when e.IsUnknownCall => StatusCode.Unimplemented,
                 ExitCodes.Unreachable or ExitCodes.Timeout => StatusCode.Unavailable,
-                ExitCodes.Refused when e.Next == RpcFailures.UseAnotherRole => StatusCode.PermissionDenied,
+                _ when e.Refusal == StatusCode.PermissionDenied => StatusCode.PermissionDenied,
                 ExitCodes.Refused => StatusCode.FailedPrecondition,
                 ExitCodes.Conflict => StatusCode.Aborted,
                 ExitCodes.NotFound => StatusCode.NotFound,

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Drivers;
+using Microkernel.Kernel.State;
 using Microkernel.V1;
 
 namespace Microkernel.Api.Calls;
@@ -12,8 +13,14 @@ internal sealed class GuestDrivers(NodeForwarder forwarder, DriverRegistry drive
     public GuestService.GuestServiceClient On(string node) =>
         new(forwarder.Other(node) ?? drivers.Active(Capability.Guests)?.Invoker ?? throw new RpcException(Absence));
 
+    /// <summary>Reaches this node's driver, or another node's if it has none.</summary>
+    public GuestService.GuestServiceClient Nearest(ClusterSnapshot snapshot) => On(
+        drivers.Active(Capability.Guests) is null
+            ? OnlineNodes.With(snapshot, Capability.Guests).FirstOrDefault(self.Node)
+            : self.Node);
+
     private Status Absence =>
         drivers.Drivers.Any(driver => driver.Handshake?.Capabilities.Contains(Capability.Guests) == true)
             ? new(StatusCode.Unavailable, $"the libvirt driver on {self.Node} does not answer")
-            : new(StatusCode.Unimplemented, $"{self.Node} needs microkernel-driver-libvirt 0.3.0 or later");
+            : new(StatusCode.Unimplemented, $"{self.Node} needs microkernel-driver-libvirt");
 }

@@ -17,7 +17,9 @@ internal static class JobPolicy
     /// <summary>The sidecar acts as an admin, so the caller needs the role that the job's steps would need.</summary>
     public static void Authorize(Caller caller, JobSpec spec)
     {
-        if (spec.Rebalance is null && caller.Role != Role.Admin)
+        var isForOperators =
+            spec is { Rebalance: not null } or { RestartDatabase: not null } or { ResolvePool: not null };
+        if (!isForOperators && caller.Role != Role.Admin)
         {
             throw CallErrors.Denied($"a job to {spec.Title()} needs the role admin");
         }
@@ -28,7 +30,8 @@ internal static class JobPolicy
         var mistake = spec switch
         {
             null or { WorkCase: JobSpec.WorkOneofCase.None } =>
-                "spec: none: expected patch, rebalance, destroy_volume, replace_disk, repair_array or revert_guest",
+                "spec: none: expected patch, rebalance, destroy_volume, replace_disk, resolve_pool, repair_array, "
+                + "revert_guest, restart_database or delete_database",
             { PhaseTimeout: { Seconds: < 0 or > TimeoutSecondsMax } or { Nanos: < 0 or > 999_999_999 } } =>
                 $"spec.phase_timeout: '{spec.PhaseTimeout.Seconds}s': expected 0s to 365 days",
             { Patch.Command: [] or ["", ..] } => "spec.patch.command: none: expected a program and its arguments",
@@ -49,7 +52,7 @@ internal static class JobPolicy
     public static void Admit(ClusterSnapshot snapshot, JobSpec spec)
     {
         var running = StoredJobs.Of(snapshot).FindAll(job => job.State == JobState.Running);
-        if (running.Find(job => SubjectOf(job.Spec) == SubjectOf(spec)) is { } other)
+        if (running.Find(job => Conflict(job.Spec, spec)) is { } other)
         {
             throw CallErrors.Precondition(
                 $"{other.Title()} is running: see 'mkctl job watch {other.Id}' or 'mkctl job cancel {other.Id}'");
@@ -70,6 +73,14 @@ internal static class JobPolicy
                 StatusCode.Unimplemented,
                 $"the jobs sidecar does not run on {without ?? "any node"}: start it, or install microkernel-jobs"));
         }
+
+        // Any node may come to store or to run the job.
+        if (spec.IsNew() && snapshot.Reports.FirstOrDefault(one => IsPrevious(one.Value)).Key is { } outdated)
+        {
+            throw new RpcException(new Status(
+                StatusCode.Unimplemented,
+                $"the version on {outdated} has no job to {spec.Title()}: finish the upgrade, or use mkctl"));
+        }
     }
 
     public static Job ShownTo(Caller caller, Job job) =>
@@ -89,8 +100,20 @@ internal static class JobPolicy
         return copy;
     }
 
+    private static bool IsPrevious(Node.V1.NodeReport report) => report.Drivers
+        .Where(driver => driver.Capabilities.Contains((int)Capability.Jobs)).Select(driver => driver.Version)
+        .Append(report.Version).Any(JobVersions.IsPrevious);
+
+    private static bool Conflict(JobSpec one, JobSpec other) =>
+        SubjectOf(one) == SubjectOf(other) || Disturbs(one, other) || Disturbs(other, one);
+
+    /// <summary>A host that leaves could have the only member that is not restarting.</summary>
+    private static bool Disturbs(JobSpec mover, JobSpec restart) =>
+        SubjectOf(mover) is null && restart.RestartDatabase is not null;
+
     /// <summary>Null for the jobs that move services, which concern the whole cluster.</summary>
     private static string? SubjectOf(JobSpec spec) =>
         spec.DestroyVolume?.Volume ?? spec.ReplaceDisk?.Pool ?? spec.RepairArray?.Resource
-        ?? spec.RevertGuest?.Guest;
+        ?? spec.RevertGuest?.Guest ?? spec.ResolvePool?.Pool ?? spec.RestartDatabase?.Database
+        ?? spec.DeleteDatabase?.Database;
 }

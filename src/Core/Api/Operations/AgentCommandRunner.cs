@@ -70,6 +70,7 @@ internal sealed class AgentCommandRunner(
             Succeeded = result.Succeeded,
             Reason = result.Reason,
             Duration = result.Duration,
+            Results = { result.Results },
         };
     }
 

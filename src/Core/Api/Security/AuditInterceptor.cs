@@ -49,7 +49,7 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
     /// <summary>The core that a person has called records these, under that person's name.</summary>
     private static bool IsForwarded(object request, ServerCallContext context) =>
         request is InstructResourceRequest or SwapDriverRequest or UpgradeCoreRequest or OpenScreenRequest
-            or PowerOffGuestRequest or ResetGuestRequest
+            or PowerOffGuestRequest or ResetGuestRequest or StartGuestBackupRequest
         && Caller.Of(context).Role == Role.Node;
 
     private static bool IsDryRun(object request) =>
@@ -78,6 +78,7 @@ internal sealed class AuditInterceptor(AuditTrail trail) : Interceptor
         OpenScreenRequest screen => ($"Resource/{screen.Guest}", screen.Node),
         PowerOffGuestRequest off => ($"Resource/{off.Guest}", off.Node),
         ResetGuestRequest reset => ($"Resource/{reset.Guest}", reset.Node),
+        StartGuestBackupRequest backup => ($"Resource/{backup.Guest}", backup.Directory),
         SwapDriverRequest swap => ("Node/" + swap.Node, $"{swap.Driver} {swap.Target}".TrimEnd()),
         UpgradeCoreRequest upgrade => ("Node/" + upgrade.Node, upgrade.Program),
         // Its arguments may hold secrets.

@@ -39,6 +39,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.GuestService/PowerOffGuest", Administer | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/ResetGuest", Operate | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/DescribeGuestHost", Administer | Nodes),
+        new("/microkernel.v1.GuestService/StartGuestBackup", Administer | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/ListGuestBackups", Administer | Nodes),
         new("/microkernel.v1.GuestService/OpenScreen", Administer | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/ReadScreen", Administer | Nodes),

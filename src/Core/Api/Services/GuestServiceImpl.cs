@@ -25,6 +25,12 @@ internal sealed class GuestServiceImpl(GuestDrivers drivers, StatusBuilder statu
         DescribeGuestHostRequest request, ServerCallContext context) =>
         await drivers.On(request.Node).DescribeGuestHostAsync(request, cancellationToken: context.CancellationToken);
 
+    /// <summary>Any host's driver knows which host has to make it.</summary>
+    public override async Task<StartGuestBackupResponse> StartGuestBackup(
+        StartGuestBackupRequest request, ServerCallContext context) =>
+        await drivers.Nearest(tracker.Current)
+            .StartGuestBackupAsync(request, cancellationToken: context.CancellationToken);
+
     public override async Task<ListGuestBackupsResponse> ListGuestBackups(
         ListGuestBackupsRequest request, ServerCallContext context) =>
         await drivers.On(request.Node).ListGuestBackupsAsync(request, cancellationToken: context.CancellationToken);

@@ -128,7 +128,8 @@ internal static class NodeAttributes
             return null;
         }
 
-        var parts = text.Split(" | ", 2);
+        var headed = text.Split(" | headline: ", 2);
+        var parts = headed[0].Split(" | ", 2);
         return new Problem
         {
             Code = code,
@@ -136,6 +137,7 @@ internal static class NodeAttributes
             About = new ObjectReference { Kind = "Resource", Name = resource },
             Message = parts[0],
             Remedy = parts.ElementAtOrDefault(1) ?? "",
+            Headline = headed.ElementAtOrDefault(1) ?? "",
         };
     }
 

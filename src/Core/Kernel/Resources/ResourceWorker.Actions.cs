@@ -98,7 +98,11 @@ internal sealed partial class ResourceWorker
                 return Answer(failure: null, new ExecuteResponse());
             case Order.Notify:
                 var response = await runner.CallAsync(step);
-                return new(Answer(response.Reason, response)) { Succeeded = response.Outcome == Outcome.Ok };
+                return new(Answer(response.Reason, response))
+                {
+                    Succeeded = response.Outcome == Outcome.Ok,
+                    Results = { response.Results },
+                };
             case Order.Probe:
                 return await ProbeAsync(step);
             default:

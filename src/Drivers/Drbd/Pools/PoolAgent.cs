@@ -49,7 +49,7 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
         var name = operation.Resource;
         var started = StartedParameters.OfPool(parts, name);
         var pool = new LocalPool(name, setup.State);
-        var answer = "";
+        var answer = Done;
         switch (operation.Action)
         {
             case ResourceAction.Monitor when started.Read() is null:
@@ -61,7 +61,8 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "test":
                 var tested = operation.Meta.GetValueOrDefault("disk");
                 SectorSizes.RequireEqual(operation, tested ?? DeclaredDisk(operation));
-                return new(Outcome.Ok, ResourceState.Unspecified, tested is null ? "" : PoolDisk.LastingPathOf(tested));
+                return CommandAnswer.Of(
+                    ResourceState.Unspecified, "disk", tested is null ? "" : PoolDisk.LastingPathOf(tested));
             case ResourceAction.Stop:
                 started.Remove();
                 pool.Publish(null);
@@ -86,11 +87,13 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
                 break;
         }
 
-        return new ResourceResult(Outcome.Ok, ResourceState.Started, answer)
+        return answer with
         {
             Attributes = [ResourceProblem.Attribute(name, await ProblemAsync(pool, operation, cancellationToken))],
         };
     }
+
+    private static ResourceResult Done => new(Outcome.Ok, ResourceState.Started);
 
     private static string DeclaredDisk(ResourceOperation operation) =>
         new ParameterReader(operation.Parameters, operation.Node).Text("disk") ?? "";
@@ -245,7 +248,7 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
         _records.Clear();
     }
 
-    private async Task<string> ObeyAsync(ResourceOperation order, CancellationToken deadline)
+    private async Task<ResourceResult> ObeyAsync(ResourceOperation order, CancellationToken deadline)
     {
         var pool = new LocalPool(order.Resource, setup.State);
         switch (order.Meta.GetValueOrDefault("command"))
@@ -257,18 +260,18 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
                     await image.RequireBootSectorAsync(deadline);
                 }
 
-                return $"{image.SizeMiB}";
+                return CommandAnswer.Of(ResourceState.Started, "size-mib", $"{image.SizeMiB}");
             case "admin-replace" when await pool.ReadAsync(deadline) is not null:
                 throw new ResourceActionException($"this host still has a disk with {order.Resource}: remove it first");
             case "admin-replace":
                 await ClaimAsync(order, PathOf("disk"), deadline);
-                return "";
+                return Done;
             case "admin-destroy":
                 var volume = PoolSpec.CheckName("meta[\"volume\"]", order.Meta.GetValueOrDefault("volume", ""));
                 await volumes.DestroyAsync(order.Resource, volume, deadline);
-                return "";
+                return Done;
             default:
-                return "";
+                return Done;
         }
 
         string PathOf(string argument) => order.Meta.GetValueOrDefault(argument) is ['/', ..] path

@@ -59,5 +59,6 @@ internal static class PoolCatalogue
             OnMismatch(),
         },
         Actions = { Describe("").Actions },
+        Commands = { Verify() },
     }.RestartsOnlyFor("pool", "promoted-by");
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using Grpc.Core;
 using Microkernel.Driver;
@@ -23,16 +22,17 @@ internal sealed class Destination(string peer, GuestSpec guest, IDriverSession s
     /// <param name="deadline">Fires at that timeout.</param>
     public async Task<Connections> ConnectAsync(IPAddress? memory, TimeSpan timeout, CancellationToken deadline)
     {
-        var answer = (await AskAsync(memory, timeout, deadline)).Split(' ');
-        var accepted = answer[0] == MemoryChannel.Name ? memory : null;
-        var offer = accepted is null ? answer : answer[1..];
-        var port = int.Parse(offer[0], CultureInfo.InvariantCulture);
+        var answer = await AskAsync(memory, timeout, deadline);
+        // Programs of 0.4.0 have no results, and begin the reason with the channel's name.
+        var reason = answer.Reason.Split($"{MemoryChannel.Name} ", 2);
+        var accepted = answer.Results.ContainsKey(MemoryChannel.Name) || reason is ["", _] ? memory : null;
+        var offer = TunnelAddress.From(answer.Results, reason[^1]);
         var streams = new List<Stream>();
         try
         {
             while (streams.Count < Connections.Count(accepted))
             {
-                streams.Add(await _tunnel.ConnectAsync(offer[2..], port, offer[1], deadline));
+                streams.Add(await _tunnel.ConnectAsync(offer.Hosts, offer.Port, offer.Fingerprint, deadline));
             }
 
             return Connections.Of(streams, accepted);
@@ -46,7 +46,8 @@ internal sealed class Destination(string peer, GuestSpec guest, IDriverSession s
 
     public void Dispose() => _tunnel.Dispose();
 
-    private async Task<string> AskAsync(IPAddress? memory, TimeSpan timeout, CancellationToken deadline)
+    private async Task<InstructResourceResponse> AskAsync(
+        IPAddress? memory, TimeSpan timeout, CancellationToken deadline)
     {
         var request = new InstructResourceRequest
         {
@@ -67,7 +68,7 @@ internal sealed class Destination(string peer, GuestSpec guest, IDriverSession s
             {
                 var answer = await new NodeDriverService.NodeDriverServiceClient(channel).InstructResourceAsync(
                     request, deadline: DateTime.UtcNow + AnswerTimeout, cancellationToken: deadline);
-                return answer.Succeeded ? answer.Reason : throw new ResourceActionException($"{peer}: {answer.Reason}");
+                return answer.Succeeded ? answer : throw new ResourceActionException($"{peer}: {answer.Reason}");
             }
             catch (RpcException e) when (e.StatusCode == StatusCode.Unavailable && attempt < AttemptsMax)
             {

@@ -12,6 +12,9 @@ public sealed record ResourceProblem(string Code, string Message, string Remedy)
     /// <summary>Whether the service or its data is affected already; otherwise it is a warning.</summary>
     public bool IsCritical { get; init; }
 
+    /// <summary>The problem in a few words, as "r0 lags"; without one the status says that it has a problem.</summary>
+    public string? Headline { get; init; }
+
     /// <summary>Returns the attribute that reports a resource's problem, or withdraws it.</summary>
     /// <param name="resource">Name of the resource.</param>
     /// <param name="problem">Null when it has none, as after its stop.</param>
@@ -20,6 +23,7 @@ public sealed record ResourceProblem(string Code, string Message, string Remedy)
         Name = $"problem:{resource}",
         Value = problem is null
             ? ""
-            : $"{(problem.IsCritical ? "critical" : "warning")} {problem.Code} {problem.Message} | {problem.Remedy}",
+            : $"{(problem.IsCritical ? "critical" : "warning")} {problem.Code} {problem.Message} | {problem.Remedy}"
+                + (problem.Headline is null ? "" : $" | headline: {problem.Headline}"),
     };
 }

@@ -28,8 +28,12 @@ public sealed record ResourceResult(Outcome Outcome, ResourceState State, string
     /// </summary>
     public IReadOnlyDictionary<string, int> Utilization { get; init; } = NoUtilization;
 
+    /// <summary>What a command has found or made, by name, for programs.</summary>
+    public IReadOnlyDictionary<string, string> Results { get; init; } = NoResults;
+
     /// <summary>Whether the agent called the resource stopped, and <see cref="StopEvidence"/> overruled it.</summary>
     internal bool IsDoubted { get; init; }
 
     private static readonly Dictionary<string, int> NoUtilization = [];
+    private static readonly Dictionary<string, string> NoResults = [];
 }

@@ -242,6 +242,7 @@ internal sealed partial class ResourceGrpcService(
             Duration = duration.ToDuration(),
             Attributes = { result.Attributes },
             Utilization = { result.Utilization.ToDictionary() },
+            Results = { result.Results.ToDictionary() },
         };
     }
 

@@ -1,6 +1,5 @@
 using Grpc.Core;
 using Microkernel.Model;
-using Microkernel.Model.Goals;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
 
@@ -22,18 +21,8 @@ public abstract class JobCalls
         ReadAsync((core, options) => Operations(core).GetPlanAsync(supposed, options));
 
     /// <summary>Waits briefly, so that the job sees a cancellation and a new failure in time.</summary>
-    internal async Task<WaitResponse> WaitAsync(WaitRequest goal)
-    {
-        try
-        {
-            goal.Timeout = new() { Seconds = 1 };
-            return await ReadAsync((core, options) => Operations(core).WaitAsync(goal, options));
-        }
-        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented || TargetState.IsUnknownGoal(e.Message))
-        {
-            return TargetState.WithoutPlan(goal, await StatusAsync());
-        }
-    }
+    internal Task<WaitResponse> WaitAsync(WaitRequest goal) => ReadAsync((core, options) =>
+        Operations(core).WaitAsync(new(goal) { Timeout = new() { Seconds = 1 } }, options));
 
     internal async Task<Outlook> OutlookAsync(GetPlanRequest? supposed = null)
     {
@@ -57,8 +46,9 @@ public abstract class JobCalls
     internal Task<ApplyResponse> ApplyAsync(ApplyRequest request) =>
         ChangeAsync((core, options) => Objects(core).ApplyAsync(request, options));
 
-    internal Task DeleteAsync(IEnumerable<V1.Object> objects) => ChangeAsync((core, options) =>
-        Objects(core).DeleteAsync(new() { Objects = { objects.Select(one => one.Reference()) } }, options));
+    internal Task<DeleteResponse> DeleteAsync(IEnumerable<V1.Object> objects, bool isDryRun = false) =>
+        ChangeAsync((core, options) => Objects(core).DeleteAsync(
+            new() { Objects = { objects.Select(one => one.Reference()) }, DryRun = isDryRun }, options));
 
     internal Task SetLeaveAsync(string node, bool leave) => ChangeAsync((core, options) =>
         Operations(core).SetLeaveAsync(new() { Node = node, Leave = leave, Force = false }, options));
@@ -66,7 +56,10 @@ public abstract class JobCalls
     internal Task SetStandbyAsync(string node, bool standby) => ChangeAsync((core, options) =>
         Operations(core).SetStandbyAsync(new() { Node = node, Standby = standby }, options));
 
-    internal Task MoveAsync(MoveRequest move) =>
+    internal Task<RestartResponse> RestartAsync(string resource) =>
+        ChangeAsync((core, options) => Operations(core).RestartAsync(new() { Resources = { resource } }, options));
+
+    internal Task<MoveResponse> MoveAsync(MoveRequest move) =>
         ChangeAsync((core, options) => Operations(core).MoveAsync(move, options));
 
     internal Task CleanupAsync(string resource) =>

@@ -22,6 +22,9 @@ internal abstract class JobSteps
         JobSpec.WorkOneofCase.ReplaceDisk => new ReplaceDiskSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.RepairArray => new RepairArraySteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.RevertGuest => new RevertGuestSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.RestartDatabase => new RestartDatabaseSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.DeleteDatabase => new DeleteDatabaseSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.ResolvePool => new ResolvePoolSteps(job, calls).TakeAsync(),
         _ => Task.FromResult(Unknown),
     };
 
@@ -35,6 +38,15 @@ internal abstract class JobSteps
             new JobStep.Fail($"{doing} cannot be completed.") { Details = wait.Obstacles, MustLast = true },
         _ => new JobStep.Wait(wait.Missing) { IsUnlimited = wait.Unlimited },
     };
+
+    /// <summary>Returns null if a preview finds nothing in the way of its goal.</summary>
+    protected static JobStep.Fail? RefusalIn(string doing, GetPlanResponse preview) => preview.Obstacles.Count == 0
+        ? null
+        : new($"{doing} is not possible now.", JobFailureKind.Refused, "Fix what is named above and repeat.")
+        {
+            Details = preview.Obstacles,
+            MustLast = true,
+        };
 
     /// <summary>A job is refused while the cluster is unwell, but waits if its leader has been lost since.</summary>
     protected static bool HasLostItsLeader(Job job, GetStatusResponse status) =>

@@ -1,4 +1,5 @@
 using Microkernel.Model;
+using Microkernel.Model.Reports;
 using Microkernel.V1;
 using Microkernel.Workflows.Volumes;
 
@@ -63,9 +64,9 @@ internal sealed class ReplaceDiskSteps(Job job, JobCalls calls) : JobSteps
             }
 
             // The host may boot before that start, and give a name such as /dev/sdb to another disk.
-            if (!runs && answer.Reason.StartsWith("/dev/disk/", StringComparison.Ordinal))
+            if (!runs && answer.LastingDiskPath() is { } lasting)
             {
-                Replace.Disk = answer.Reason;
+                Replace.Disk = lasting;
             }
         }
 

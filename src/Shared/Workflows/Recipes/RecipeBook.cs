@@ -11,7 +11,7 @@ public static class RecipeBook
 {
     private const int PasswordLength = 32;
 
-    /// <summary>New objects are marked so that they replace none. Earlier cores ignore the mark.</summary>
+    /// <summary>New objects are marked so that they replace none.</summary>
     public static async Task<ExpandResponse> ExpandAsync(
         ExpandRequest request, IClusterReader cluster, CancellationToken cancellation)
     {
@@ -52,6 +52,8 @@ public static class RecipeBook
             { Guest: { } guest } => await NewGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { RestoredGuest: { } guest } =>
                 await RestoredGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
+            { AdoptedGuest: { } guest } =>
+                await AdoptedGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { Appliance: { } appliance } => NewAppliance.Expand(appliance, all, NewPassword()),
             { Address: { } address } => NewAddress.Expand(address, all),
             { Service: { } service } => NewService.Expand(service, all),
@@ -61,7 +63,7 @@ public static class RecipeBook
             _ => throw Mistakes.Invalid(
                 "", null,
                 "a recipe: pool, volume, guest, appliance, postgres, address, service, defined_guest"
-                + ", restored_guest, grown_volume, added_disk or deleted_guest"),
+                + ", restored_guest, adopted_guest, grown_volume, added_disk or deleted_guest"),
         };
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));

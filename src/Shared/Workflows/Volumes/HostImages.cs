@@ -1,4 +1,4 @@
-using System.Globalization;
+using Microkernel.Model.Reports;
 using Microkernel.V1;
 
 namespace Microkernel.Workflows.Volumes;
@@ -22,9 +22,10 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
             var answer = await cluster.InstructAsync(request, cancellation);
             if (answer.Succeeded)
             {
-                return SizeIn(answer, "image", node) <= diskMiB
+                var sizeMiB = SizeIn(answer, "image", node);
+                return sizeMiB <= diskMiB
                     ? node
-                    : throw Mistakes.Invalid("disks[0].size", $"{diskMiB}M", $"at least {answer.Reason}M for {path}");
+                    : throw Mistakes.Invalid("disks[0].size", $"{diskMiB}M", $"at least {sizeMiB}M for {path}");
             }
 
             refusals.Add($"{node}: {answer.Reason}");
@@ -63,9 +64,8 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
     }
 
     private static long SizeIn(InstructResourceResponse answer, string field, string node) =>
-        long.TryParse(answer.Reason, CultureInfo.InvariantCulture, out var size)
-            ? size
-            : throw Mistakes.Failed(field, $"{node}: the driver answered '{answer.Reason}': expected a size in MiB");
+        answer.ImageSizeMiB()
+        ?? throw Mistakes.Failed(field, $"{node}: the driver answered '{answer.Reason}': expected a size in MiB");
 
     private InstructResourceRequest Request(string node, string path) =>
         new() { Node = node, Resource = pool.Name, Command = "admin-measure", Arguments = { ["image"] = path } };

@@ -62,6 +62,7 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
                 ? $"{verdict.Detail}; restart pending for {settings}"
                 : verdict.Detail,
             Problem = fault ?? problems.WarningOf(keys),
+            PendingSettings = keys.PendingSettingsOf(node) ?? "",
             LastRestart = keys.LastRestartOf(node),
         };
         if (leads && !isStarting)

@@ -213,33 +213,6 @@ public class ChangeTests
     }
 
     [Fact]
-    public async Task Restart_OnACoreOfAnEarlierVersion_StopsItStartsItAndKeepsItsDesiredState()
-    {
-        await using var cluster = await DeclaredCluster.StartAsync(Shop);
-        cluster.ChangeElsewhere("Resource/web", o => o.Resource.TargetRole = TargetRole.Unpromoted);
-        cluster.Server.Answer<GetStatusRequest>(_ => new GetStatusResponse(StatusOf(cluster)) { Quorate = true });
-
-        var run = await cluster.RunAsync("restart", "web");
-
-        Assert.Equal("web restarted on vapp1.\n", run.Output);
-        Assert.Equal(
-            [TargetRole.Stopped, TargetRole.Unpromoted], cluster.Applied.Select(apply =>
-                apply.Objects[0].Resource.TargetRole));
-    }
-
-    [Fact]
-    public async Task Restart_OnACoreOfAnEarlierVersionAndNotStoppedInTime_LeavesItEnabled()
-    {
-        await using var cluster = await DeclaredCluster.StartAsync(Shop);
-        cluster.Server.Answer<GetStatusRequest>(_ => new GetStatusResponse { Resources = { Web(RunState.Started) } });
-
-        var run = await cluster.RunAsync("restart", "web", "--timeout", "300ms");
-
-        Assert.Equal(ExitCodes.Timeout, run.ExitCode);
-        Assert.Equal(TargetRole.Unspecified, cluster["Resource/web"].Resource.TargetRole);
-    }
-
-    [Fact]
     public async Task Edit_InTheUsersEditor_AppliesWhatWasChanged()
     {
         await using var cluster = await DeclaredCluster.StartAsync(Shop);

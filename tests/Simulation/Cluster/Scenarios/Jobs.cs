@@ -59,6 +59,28 @@ internal static class Jobs
     }
 
     [Scenario(3)]
+    public static void DatabaseRestart_WhileAJobMovesServices_IsRefused(Script script)
+    {
+        var site = new JobSite(script);
+        var target = script.World.Hosts.First(host => !host.IsWitness && host != script.PlaceOf("mail"));
+        var move = new MoveRequest { Resource = "mail", Node = target.Name };
+        site.Start(new() { Rebalance = new() { Moves = { move } } });
+
+        var refusal = "";
+        try
+        {
+            JobPolicy.Admit(script.Leader.Core!.Snapshot, new() { RestartDatabase = new() { Database = "pg" } });
+        }
+        catch (RpcException e)
+        {
+            refusal = e.Status.Detail;
+        }
+
+        Expect(refusal.Contains("(rebalance) is running", StringComparison.Ordinal));
+        ExpectSuccess(site.AwaitEnd());
+    }
+
+    [Scenario(3)]
     public static void DestroyVolume_RunnerLostAtEachStep_LeavesNothing(Script script)
     {
         var site = new JobSite(script);

@@ -1,11 +1,13 @@
 using System.CommandLine;
+using Grpc.Core;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Commands.Postgres;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
+using Microkernel.Cli.Jobs;
 using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows.Jobs;
 
 namespace Microkernel.Cli.Commands.Changes;
 
@@ -43,56 +45,40 @@ internal sealed class RestartCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var before = await DeclaredObjects.ResourcesAsync(session, session.Value(_names), cancellation);
-        var names = before.Select(o => o.Name()).ToList();
-        if (before is [{ Resource.Agent: Databases.GatewayAgent }] && !session.IsForced)
+        var declared = await DeclaredObjects.ResourcesAsync(session, session.Value(_names), cancellation);
+        var names = declared.Select(one => one.Name()).ToList();
+        var status = await session.ReadStatusAsync("Asking for the status", cancellation);
+        var databases = names.Select(name => session.IsForced ? null : DatabaseMembers.Find(status, name))
+            .OfType<DatabaseMembers>().ToList();
+        var together = names.Except(databases.Select(one => one.Name)).ToList();
+        foreach (var part in status.Of(together).Where(one => one is { Database: not null, Cloned: true }))
         {
-            var now = await session.ReadStatusAsync("Asking for the status", cancellation);
-            try
-            {
-                if (RollingRestart.IsPossible(now, names[0]))
-                {
-                    var restart = new RollingRestart(session, names[0], cancellation);
-                    return await restart.RunAsync(now, session.Value(_dryRun));
-                }
-            }
-            catch (CommandFailure e) when (e.Next == RpcFailures.UseAnotherRole)
-            {
-                session.Remark("note: only an operator may restart the members in turn, so they restart together.");
-            }
+            session.Remark($"note: this stops all members of {part.Database.Name} together.");
         }
 
-        var request = new RestartRequest { Resources = { names }, Force = session.IsForced };
         if (session.Value(_dryRun))
         {
-            session.Remark("note: this is the plan for the stop. Afterwards, these resources start again.");
-            var stopped = before.Select(o => o.Clone()).ToList();
-            stopped.ForEach(o => o.SetTargetRole(TargetRole.Stopped));
-            return await PlanView.DryRunAsync(
-                session, new GetPlanRequest { Objects = { stopped }, CheckedRestart = request }, cancellation);
+            return await PreviewAsync(session, declared, databases, cancellation);
         }
 
-        var status = await session.ReadStatusAsync("Asking for the status", cancellation);
-        var doing = $"Restarting {string.Join(", ", names)}";
-        var revision = 0L;
-        try
+        if (databases.Count > 0 && together.Count > 0)
         {
-            var answer = await session.CallAsync(
-                doing,
-                (invoker, options) => new OperationService.OperationServiceClient(invoker)
-                    .RestartAsync(request, options),
-                cancellation);
-            revision = answer.Revision;
-        }
-        catch (CommandFailure e) when (e.IsUnknownCall)
-        {
-            await DisableAndEnableAsync(session, before, status, cancellation);
+            await RequireRestartableAsync(session, together, cancellation);
         }
 
-        var running = status.Of(names).Where(one => one.Nodes.Count > 0).Select(one => one.Name);
-        var goal = Goal.Of(revision > 0 ? ResourceTarget.Restarted : ResourceTarget.Started, running);
-        var undo = string.Join("; ", names.Select(name => $"mkctl cancel {name}"));
-        await new GoalTracker(session, doing, goal, undo) { Waits = true }.FinishAsync(revision, cancellation);
+        foreach (var database in databases)
+        {
+            if (!await TryRestartDatabaseAsync(session, database.Name, cancellation))
+            {
+                together.Add(database.Name);
+            }
+        }
+
+        if (together.Count > 0)
+        {
+            await RestartAsync(session, together, status, cancellation);
+        }
+
         var done = await session.ReadStatusAsync("Asking for the status", cancellation);
         var places = string.Join(", ", done.Of(names).SelectMany(resource => resource.Nodes).Distinct());
         session.Print(
@@ -100,41 +86,79 @@ internal sealed class RestartCommand : ClusterCommand
         return ExitCodes.Ok;
     }
 
-    /// <summary>During an upgrade the core may be one that cannot restart anything.</summary>
-    private static async Task DisableAndEnableAsync(
-        CommandSession session, IReadOnlyList<V1.Object> before, GetStatusResponse status,
+    private static async Task<int> PreviewAsync(
+        CommandSession session, IReadOnlyList<V1.Object> declared, List<DatabaseMembers> databases,
         CancellationToken cancellation)
     {
-        List<string> names = [.. before.Select(o => o.Name())];
-        if (status.Of(names).FirstOrDefault(resource => resource.State != RunState.Started) is { } idle)
+        var inTurn = databases.FindAll(one => one.AgainstTurns is null);
+        var stopped = declared.ExceptBy(inTurn.Select(one => one.Name), one => one.Name()).Select(one => one.Clone())
+            .ToList();
+        if (stopped.Count == 0)
+        {
+            session.Print(
+                inTurn[0].Status, inTurn.Select(one => one.Name),
+                () => inTurn.ForEach(one => session.Out.WriteLine(Forecast(one))));
+            return ExitCodes.Ok;
+        }
+
+        databases.ForEach(one => session.Remark($"note: {Forecast(one)}"));
+        session.Remark("note: this is the plan for the stop. Afterwards, these resources start again.");
+        stopped.ForEach(one => one.SetTargetRole(TargetRole.Stopped));
+        var request = new RestartRequest { Force = session.IsForced };
+        request.Resources.Add(stopped.Select(one => one.Name()));
+        return await PlanView.DryRunAsync(
+            session, new GetPlanRequest { Objects = { stopped }, CheckedRestart = request }, cancellation);
+    }
+
+    private static string Forecast(DatabaseMembers database) => database switch
+    {
+        { AgainstTurns: { } reason } => $"All members of {database.Name} would stop together, because {reason}.",
+        { Successor: null } =>
+            $"No replica can take over, so {database.Name} would be down while it restarts on {database.Primary}.",
+        _ => $"{database.Name} would restart on {string.Join(", ", database.Replicas)}, "
+            + $"and then switch over from {database.Primary}.",
+    };
+
+    /// <summary>Otherwise a refusal would come after the databases have restarted.</summary>
+    private static async Task RequireRestartableAsync(
+        CommandSession session, List<string> names, CancellationToken cancellation)
+    {
+        var preview = new GetPlanRequest { CheckedRestart = new() { Resources = { names } } };
+        if ((await PlanView.AskAsync(session, preview, cancellation)).Obstacles is [_, ..] obstacles)
         {
             throw new CommandFailure(
-                ExitCodes.Refused, $"{idle.Name} does not run, so it cannot be restarted; nothing was changed.",
-                $"'mkctl enable {idle.Name}' starts a disabled resource, 'mkctl cleanup {idle.Name}' one that failed.");
+                ExitCodes.Refused, $"Restarting {string.Join(", ", names)} is not possible now; nothing was changed.",
+                "Fix what is named above and repeat.", obstacles);
         }
+    }
 
-        session.Remark(
-            $"A core of an earlier version cannot restart: if this command is killed, run 'mkctl enable {string.Join(' ', names)}'.");
+    private static async Task<bool> TryRestartDatabaseAsync(
+        CommandSession session, string name, CancellationToken cancellation)
+    {
         try
         {
-            await SetAsync(_ => TargetRole.Stopped, cancellation);
-            var stopped = Goal.Of(ResourceTarget.Stopped, names);
-            await new GoalTracker(session, $"Stopping {string.Join(", ", names)}", stopped) { Waits = true }
-                .FinishAsync(revision: 0, cancellation);
+            await new JobClient(session).RunAsync(new() { RestartDatabase = new() { Database = name } }, cancellation);
+            return true;
         }
-        finally
+        catch (CommandFailure e) when (e.Refusal == StatusCode.PermissionDenied)
         {
-            await SetAsync(name => before.Single(o => o.Name() == name).TargetRole(), CancellationToken.None);
+            session.Remark($"note: only an operator may restart the members of {name} in turn, so they stop together.");
+            return false;
         }
+    }
 
-        Task SetAsync(Func<string, TargetRole> role, CancellationToken ct) => ChangeCommand.ApplyAsync(
-            session,
-            async () =>
-            {
-                var objects = await DeclaredObjects.ResourcesAsync(session, names, ct);
-                objects.ToList().ForEach(item => item.SetTargetRole(role(item.Name())));
-                return objects;
-            },
-            ct);
+    private static async Task RestartAsync(
+        CommandSession session, List<string> names, GetStatusResponse before, CancellationToken cancellation)
+    {
+        var request = new RestartRequest { Resources = { names }, Force = session.IsForced };
+        var doing = $"Restarting {string.Join(", ", names)}";
+        var answer = await session.CallAsync(
+            doing,
+            (invoker, options) => new OperationService.OperationServiceClient(invoker).RestartAsync(request, options),
+            cancellation);
+        var running = before.Of(names).Where(one => one.Nodes.Count > 0).Select(one => one.Name);
+        var undo = string.Join("; ", names.Select(name => $"mkctl cancel {name}"));
+        await new GoalTracker(session, doing, Goal.Of(ResourceTarget.Restarted, running), undo) { Waits = true }
+            .FinishAsync(answer.Revision, cancellation);
     }
 }

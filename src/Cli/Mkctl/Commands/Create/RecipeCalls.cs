@@ -27,7 +27,7 @@ internal static class RecipeCalls
         CommandSession session, ExpandRequest request, Func<string, string> optionOf, CancellationToken cancellation)
     {
         var answer = await AskAsync(session, request, cancellation);
-        // An earlier sidecar finds no recipe in a request that it does not know.
+        // A sidecar of the previous release finds no recipe in a request that it does not know.
         if (answer is null or { Mistakes: [{ Kind: RecipeMistakeKind.Invalid, Field: "" }] })
         {
             answer = await RecipeBook.ExpandAsync(request, new SessionReader(session), cancellation);

@@ -2,8 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
-using Microkernel.Cli.Failures;
-using Microkernel.Workflows.Volumes;
+using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -58,31 +57,20 @@ internal sealed class VmAdoptCommand : StorageChangeCommand
     protected override async Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation)
     {
-        var definition = Read(session.Value(_file));
-        var name = Storage.CheckName(session.Value(_name) ?? definition.Name, _name.Name);
-        var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var pool = storage.PoolNamed(session.Value(_pool)!);
-        var source = session.Value(_from)!;
-        if (!pool.Nodes.Contains(source))
+        var recipe = new AdoptedGuestRecipe
         {
-            throw CommandFailure.Usage(_from.Name, source, string.Join(" or ", pool.Nodes));
-        }
-
-        storage.RequireDriver("libvirt", pool.RequireServing().Running);
-        var volumes = definition.Images.Select((_, index) => $"{name}-disk{index}").ToList();
-        var parameters = definition.Parameters;
-        parameters["volumes"] = string.Join(',', volumes);
-        var objects = GuestObjects.Guest(name, parameters).Concat(GuestObjects.Hosts(storage.All, pool.Nodes)).ToList();
-        var images = new HostImages(new SessionReader(session), pool);
-        foreach (var (volume, image) in volumes.Zip(definition.Images))
-        {
-            objects.AddRange(await images.VolumeFromAsync(volume, _file.Name, source, image, cancellation));
-        }
-
-        storage.RequireNew(objects, mayReuse: false);
-        storage.Accommodate(objects);
-        return objects;
+            Definition = LocalFiles.Read(_file.Name, session.Value(_file)),
+            Pool = session.Value(_pool),
+            Source = session.Value(_from),
+            Name = session.Value(_name) ?? "",
+        };
+        return await RecipeCalls.ExpandAsync(session, new() { AdoptedGuest = recipe }, OptionOf, cancellation);
     }
 
-    private LibvirtDefinition Read(string file) => LibvirtDefinition.Read(file, LocalFiles.Read(_file.Name, file));
+    private string OptionOf(string field) => field switch
+    {
+        "definition" => _file.Name,
+        "source" => _from.Name,
+        _ => $"--{field}",
+    };
 }

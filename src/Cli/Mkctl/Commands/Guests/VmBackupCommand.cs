@@ -1,12 +1,8 @@
 using System.CommandLine;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
-using Microkernel.Model;
-using Microkernel.Model.Goals;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -46,66 +42,42 @@ internal sealed class VmBackupCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
-        var name = guest.Name();
-        var request = RequestFor(guest, storage);
-        var node = request.Node;
-        if (LocalFiles.PathOf(session, _to) is { } directory)
+        var guest = await VmListCommand.FindAsync(session, session.Value(_name), cancellation);
+        var request = new StartGuestBackupRequest
         {
-            request.Arguments["directory"] = directory;
-        }
-
-        var id = (await StorageCalls.InstructAsync(session, request, cancellation)).Reason;
-        var path = id.Length > 0
-            ? await WaitAsync(session, guest, node, id, cancellation)
-            : throw new CommandFailure(
-                ExitCodes.Refused, $"The libvirt driver of {node} cannot back up a stopped guest.", "Upgrade it.");
+            Guest = guest.Domain,
+            Directory = LocalFiles.PathOf(session, _to) ?? "",
+        };
+        var begun = await session.CallAsync(
+            "Starting the backup",
+            (via, options) => new GuestService.GuestServiceClient(via).StartGuestBackupAsync(request, options),
+            cancellation);
+        var (node, path) = (begun.Backup.Node, await WaitAsync(session, guest.Name, begun.Backup, cancellation));
         session.Print(
             new Struct { Fields = { ["node"] = Value.ForString(node), ["path"] = Value.ForString(path) } },
-            [$"Resource/{name}"], () => session.Out.WriteLine($"{name} is backed up to {path} on {node}."));
+            [$"Resource/{guest.Name}"], () => session.Out.WriteLine($"{guest.Name} is backed up to {path} on {node}."));
         return ExitCodes.Ok;
     }
 
-    /// <summary>A stopped guest is backed up by the first host that has current copies of its volumes.</summary>
-    private static InstructResourceRequest RequestFor(V1.Object guest, Storage storage)
-    {
-        var request = new InstructResourceRequest { Resource = guest.Name(), Command = "admin-backup" };
-        if (storage.Status.Of([guest.Name()]).Any(one => one.Nodes.Count > 0))
-        {
-            return new(request) { Node = StorageCalls.NodeOf(storage, guest.Name()) };
-        }
-
-        var host = guest.Resource.Parameters.GetValueOrDefault("host", "libvirt");
-        var node = storage.Status.Nodes.IntersectBy(storage.Status.Of([host]).SelectMany(one => one.Nodes), n => n.Name)
-            .Where(one => GuestVolumes.Of(guest).All(name => one.Attributes.ContainsKey($"promotion:{name}")))
-            .Select(one => one.Name).Order(StringComparer.Ordinal).FirstOrDefault()
-            ?? throw new CommandFailure(
-                ExitCodes.Refused, $"No host has current copies of the volumes of {guest.Name()}.",
-                "They must run, although the guest does not: see 'mkctl volume list'.");
-        return new(request) { Node = node, Resource = host, Arguments = { ["guest"] = guest.InstanceName() } };
-    }
-
     private static async Task<string> WaitAsync(
-        CommandSession session, V1.Object guest, string node, string id, CancellationToken cancellation)
+        CommandSession session, string guest, GuestBackupRun begun, CancellationToken cancellation)
     {
-        var (time, doing) = (session.Terminal.Time, $"Backing up {guest.Name()}");
+        var (time, doing) = (session.Terminal.Time, $"Backing up {guest}");
         using var progress = new Progress(session, doing);
-        var begun = time.GetTimestamp();
-        for (var heard = begun; time.GetElapsedTime(heard) < ReportTimeout;)
+        var start = time.GetTimestamp();
+        for (var heard = start; time.GetElapsedTime(heard) < ReportTimeout;)
         {
-            var host = (await WaitOption.TryStatusAsync(session, cancellation))?.Nodes.FirstOrDefault(IsHost);
-            var report = host?.Attributes.GetValueOrDefault($"backup:{guest.InstanceName()}")?.Split(' ', 3);
-            switch (report?[0] == id ? report : null)
+            switch (begun.HasFailure ? begun : await LookAsync(session, guest, begun, cancellation))
             {
-                case [_, "done", var path]:
-                    return path;
-                case [_, "failed", var reason]:
-                    throw new CommandFailure(ExitCodes.Failed, $"{doing} failed: {reason}", "Fix that and repeat.");
-                case [_, _, var percent] when time.GetElapsedTime(begun) > session.GivenTimeout:
-                    throw WaitOption.TooLong(doing, session.GivenTimeout!.Value, $"{percent}% are copied", []);
-                case [_, _, var percent]:
-                    progress.Show($"{percent}%");
+                case { HasPath: true } done:
+                    return done.Path;
+                case { HasFailure: true } failed:
+                    throw new CommandFailure(
+                        ExitCodes.Failed, $"{doing} failed on {failed.Node}: {failed.Failure}", "Fix that and repeat.");
+                case { } run when time.GetElapsedTime(start) > session.GivenTimeout:
+                    throw WaitOption.TooLong(doing, session.GivenTimeout!.Value, $"{run.Percent}% are copied", []);
+                case { } run:
+                    progress.Show($"{run.Percent}%");
                     heard = time.GetTimestamp();
                     break;
                 default:
@@ -116,8 +88,25 @@ internal sealed class VmBackupCommand : ClusterCommand
         }
 
         throw new CommandFailure(
-            ExitCodes.Failed, $"{node} no longer reports the backup.", "See 'mkctl vm backups' for whether it ended.");
+            ExitCodes.Failed, $"{begun.Node} no longer reports the backup.",
+            "See 'mkctl vm backups' for whether it ended.");
+    }
 
-        bool IsHost(NodeStatus one) => one.Name == node && one.IsPresent();
+    /// <summary>Null while no server answers, or the host reports another backup.</summary>
+    private static async Task<GuestBackupRun?> LookAsync(
+        CommandSession session, string guest, GuestBackupRun begun, CancellationToken cancellation)
+    {
+        try
+        {
+            var list = await session.Cluster.CallAsync(
+                (via, options) => new GuestService.GuestServiceClient(via).ListGuestsAsync(new(), options),
+                cancellation, isRead: true);
+            return list.Guests.Where(one => one.Name == guest).SelectMany(one => one.BackupRuns)
+                .FirstOrDefault(run => run.Node == begun.Node && run.Id == begun.Id);
+        }
+        catch (CommandFailure e) when (e.ExitCode is ExitCodes.Unreachable or ExitCodes.Timeout)
+        {
+            return null;
+        }
     }
 }

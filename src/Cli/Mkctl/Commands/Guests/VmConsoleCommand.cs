@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Volumes;
@@ -42,13 +41,13 @@ internal sealed class VmConsoleCommand : ClusterCommand
         using var tunnel = new Tunnel();
         var request = new InstructResourceRequest { Node = node, Resource = name, Command = "admin-console" };
         request.Arguments["fingerprint"] = tunnel.Fingerprint;
-        var offer = (await StorageCalls.InstructAsync(session, request, cancellation)).Reason.Split(' ');
+        var answer = await StorageCalls.InstructAsync(session, request, cancellation);
+        var offer = TunnelAddress.From(answer.Results, answer.Reason);
         var hosts = storage.Status.Nodes.First(one => one.Name == node).Addresses
-            .Select(address => new Uri($"https://{address}").IdnHost).Union(offer[2..]);
+            .Select(address => new Uri($"https://{address}").IdnHost).Union(offer.Hosts);
         try
         {
-            await using var line = await tunnel.ConnectAsync(
-                hosts, int.Parse(offer[0], CultureInfo.InvariantCulture), offer[1], cancellation);
+            await using var line = await tunnel.ConnectAsync(hosts, offer.Port, offer.Fingerprint, cancellation);
             session.Remark($"Connected to {name} on {node}. Press Ctrl+] to leave.");
             await SerialTerminal.RunAsync(line, cancellation);
             return ExitCodes.Ok;

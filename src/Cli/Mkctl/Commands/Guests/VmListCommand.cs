@@ -1,8 +1,6 @@
 using Microkernel.Cli.CommandLine;
-using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
-using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Guests;
@@ -22,21 +20,17 @@ internal sealed class VmListCommand : ClusterCommand
         ("mkctl vm list", "A guest's address is best known if it runs qemu-guest-agent."),
     ];
 
-    /// <summary>Asks the core; one of an earlier version has only the status.</summary>
-    public static async Task<ListGuestsResponse> ListAsync(CommandSession session, CancellationToken cancellation)
-    {
-        try
-        {
-            return await session.ReadAsync(
-                "Reading", (via, options) => new GuestService.GuestServiceClient(via).ListGuestsAsync(new(), options),
-                cancellation);
-        }
-        catch (CommandFailure e) when (e.IsUnknownCall)
-        {
-            var storage = await StorageCalls.ReadAsync(session, cancellation);
-            return new() { Guests = { GuestList.Of(storage.All, storage.Status) } };
-        }
-    }
+    /// <summary>Asks the core for the guests.</summary>
+    public static Task<ListGuestsResponse> ListAsync(CommandSession session, CancellationToken cancellation) =>
+        session.ReadAsync(
+            "Reading", (via, options) => new GuestService.GuestServiceClient(via).ListGuestsAsync(new(), options),
+            cancellation);
+
+    /// <summary>Asks the core for one guest.</summary>
+    /// <exception cref="CommandFailure">There is none of that name.</exception>
+    public static async Task<Guest> FindAsync(CommandSession session, string name, CancellationToken cancellation) =>
+        (await ListAsync(session, cancellation)).Guests.FirstOrDefault(one => one.Name == name)
+        ?? throw new CommandFailure(ExitCodes.NotFound, $"There is no guest named '{name}'.", "See 'mkctl vm list'.");
 
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)

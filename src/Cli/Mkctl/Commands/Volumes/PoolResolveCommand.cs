@@ -1,8 +1,10 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
-using Microkernel.Model;
+using Microkernel.Cli.Jobs;
 using Microkernel.V1;
+using Microkernel.Workflows;
+using Microkernel.Workflows.Jobs;
 using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
@@ -42,55 +44,41 @@ internal sealed class PoolResolveCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var (pool, keep) = (storage.PoolNamed(session.Value(_name)), session.Value(_keep)!);
-        if (!pool.Serving.Contains(keep))
-        {
-            throw CommandFailure.Usage(_keep.Name, keep, $"a host on which {pool.Name} runs with its disk");
-        }
-
-        if (pool.Serving.FirstOrDefault(node => node != keep) is { } other)
-        {
-            throw new CommandFailure(
-                ExitCodes.Refused, $"{other} has its disk of {pool.Name}, which may hold newer data.",
-                "Let the volumes run on both hosts, and restore the network between them.");
-        }
-
-        // The driver checks each one again, and refuses while the other host could have written to it.
-        var host = storage.Status.Nodes.First(node => node.Name == keep);
-        var waiting = storage.VolumesIn(pool.Name).Select(volume => volume.Name())
-            .Where(name => host.EffectiveVolume(name) is not null && !host.Attributes.ContainsKey($"promotion:{name}"))
-            .ToList();
+        var resolve = new ResolvePoolJob { Pool = session.Value(_name), Keep = session.Value(_keep) };
+        var waiting = Waiting(await StorageCalls.ReadAsync(session, cancellation), resolve);
         var question = $"Any newer data of {string.Join(", ", waiting)} on the other host will be lost."
             + " Type the pool's name to confirm: ";
-        if (waiting.Count > 0 && !session.Value(_yes) && !Confirmation.Confirms(session, question, pool.Name, "--yes"))
+        InstructResourceResponse? answer = null;
+        if (waiting.Count > 0)
         {
-            throw new CommandFailure(ExitCodes.Refused, "That is not its name; nothing was changed.");
-        }
-
-        var answer = new InstructResourceResponse { Succeeded = true };
-        var refusals = new List<string>();
-        foreach (var volume in waiting)
-        {
-            var request = new InstructResourceRequest { Node = keep, Resource = volume, Command = "resolve" };
-            request.Arguments["keep"] = keep;
-            answer = await StorageCalls.TryInstructAsync(session, request, cancellation);
-            if (!answer.Succeeded)
+            if (!session.Value(_yes) && !Confirmation.Confirms(session, question, resolve.Pool, _yes.Name))
             {
-                refusals.Add(answer.Reason);
+                throw new CommandFailure(ExitCodes.Refused, "That is not its name; nothing was changed.");
             }
+
+            resolve.Volumes.Add(waiting);
+            answer = (await new JobClient(session).RunAsync(new() { ResolvePool = resolve }, cancellation)).Resolved;
         }
 
-        if (refusals.Count > 0)
-        {
-            throw new CommandFailure(
-                ExitCodes.Failed, $"{refusals.Count} of {waiting.Count} volumes still wait.",
-                "See 'mkctl volume list'.", refusals);
-        }
-
-        session.Print(answer, waiting.Select(name => $"Resource/{name}"), () => session.Out.WriteLine(waiting.Count == 0
-            ? $"No running volume of {pool.Name} waits for the other host."
-            : $"{keep} no longer waits with {string.Join(", ", waiting)}. Check the result with 'mkctl volume list'."));
+        var outcome = waiting.Count == 0
+            ? $"No running volume of {resolve.Pool} waits for the other host."
+            : $"{resolve.Keep} no longer waits with {string.Join(", ", waiting)}. "
+                + "Check the result with 'mkctl volume list'.";
+        session.Print(
+            answer ?? new() { Succeeded = true }, waiting.Select(name => $"Resource/{name}"),
+            () => session.Out.WriteLine(outcome));
         return ExitCodes.Ok;
+    }
+
+    private List<string> Waiting(Storage storage, ResolvePoolJob resolve)
+    {
+        try
+        {
+            return PoolResolution.WaitingIn(storage, resolve);
+        }
+        catch (MistakeException e)
+        {
+            throw MistakeFailures.Of(e.Mistake, _keep.Name);
+        }
     }
 }

@@ -1,12 +1,11 @@
 using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
-using Microkernel.Cli.Failures;
 
-namespace Microkernel.Cli.Commands.Guests;
+namespace Microkernel.Workflows.Recipes;
 
 /// <summary>An existing guest, as "virsh dumpxml" prints it, in the terms of libvirt:domain. Pure.</summary>
-internal sealed class LibvirtDefinition
+public sealed class LibvirtDefinition
 {
     /// <summary>Devices that belong to one host, or hold data that would stay behind.</summary>
     private static readonly string[] BoundDevices = ["hostdev", "filesystem", "tpm", "shmem", "memory"];
@@ -45,10 +44,10 @@ internal sealed class LibvirtDefinition
     private IEnumerable<XElement> Disks =>
         Devices("disk").Where(disk => disk.Attribute("device")?.Value is not ("cdrom" or "floppy"));
 
-    /// <exception cref="CommandFailure">It is no definition, or the guest would lose something.</exception>
-    public static LibvirtDefinition Read(string file, string text)
+    /// <exception cref="MistakeException">It is no definition, or the guest would lose something.</exception>
+    public static LibvirtDefinition Read(string text)
     {
-        var definition = new LibvirtDefinition(Parse(file, text));
+        var definition = new LibvirtDefinition(Parse(text));
         List<string> obstacles =
         [
             .. definition.MachineObstacles(), .. definition.Disks.Select(ObstacleOfDisk).OfType<string>(),
@@ -56,13 +55,13 @@ internal sealed class LibvirtDefinition
         ];
         return obstacles.Count == 0
             ? definition
-            : throw new CommandFailure(
-                ExitCodes.Refused, $"The guest in {file} cannot be adopted; nothing was changed.",
+            : throw Mistakes.Refused(
+                "definition", "The guest cannot be adopted",
                 "Change the guest and export it again, or run it as it is with ocf:heartbeat:VirtualDomain.",
-                obstacles);
+                [.. obstacles]);
     }
 
-    private static XElement Parse(string file, string text)
+    private static XElement Parse(string text)
     {
         const string Expected = "the output of 'virsh dumpxml'";
         try
@@ -70,11 +69,11 @@ internal sealed class LibvirtDefinition
             var settings = new XmlReaderSettings { DtdProcessing = DtdProcessing.Prohibit };
             using var reader = XmlReader.Create(new StringReader(text), settings);
             var root = XElement.Load(reader);
-            return root.Name == "domain" ? root : throw CommandFailure.Usage("FILE", file, Expected);
+            return root.Name == "domain" ? root : throw Mistakes.Invalid("definition", null, Expected);
         }
         catch (XmlException e)
         {
-            throw CommandFailure.Usage("FILE", file, $"{Expected}: {e.Message}");
+            throw Mistakes.Invalid("definition", null, $"{Expected}: {e.Message}");
         }
     }
 

@@ -1,0 +1,122 @@
+using Grpc.Core;
+using Microkernel.Cli.Tests.Cluster;
+using Microkernel.V1;
+
+namespace Microkernel.Cli.Tests.DatabaseJobs;
+
+public sealed class DatabaseRestartTests
+{
+    private static readonly JobSpec Restart = new() { RestartDatabase = new() { Database = "pg" } };
+
+    private readonly PretendedDatabase _database = new();
+
+    private string Effects => string.Join(", ", _database.Effects);
+
+    [Theory]
+    [InlineData("a", true, 0, "restart b, switch to b")]
+    [InlineData("a", true, 2, "restart b, restart a, restart b")]
+    [InlineData("a", true, 3, "restart b, restart a, restart b, restart b")]
+    [InlineData("a", true, 99, "restart b, restart a, restart b, restart b")]
+    [InlineData("a", false, 0, "restart a, restart b")]
+    [InlineData(null, true, 0, "restart all of pg")]
+    public async Task Restart_WithOrWithoutALostRunnerAtEachStep_TakesEachTurnOnce(
+        string? primary, bool hasSuccessor, int restartsNeeded, string effects)
+    {
+        foreach (var losesRunners in new[] { false, true })
+        {
+            var database = new PretendedDatabase
+            {
+                Primary = primary,
+                HasSuccessor = hasSuccessor,
+                RestartsNeeded = restartsNeeded,
+            };
+
+            var job = await database.RunAsync(Restart, losesRunners);
+
+            Assert.Equal((JobState.Succeeded, effects), (job.State, string.Join(", ", database.Effects)));
+        }
+    }
+
+    [Fact]
+    public async Task Restart_WhoseReplicasHostIsLost_LeavesThePrimaryAlone()
+    {
+        _database.RestartsNeeded = 2;
+        _database.AfterEffect = _ => _database.ReplicaSince = new() { Seconds = 9 };
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal((JobFailureKind.Conflict, "restart b"), (job.Failure.Kind, Effects));
+    }
+
+    [Fact]
+    public async Task Restart_AfterAFailover_DoesNotRestartTheNewPrimary()
+    {
+        _database.RestartsNeeded = 2;
+        _database.AfterEffect = effect => _database.Primary = effect == "restart a" ? "b" : "a";
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal((JobFailureKind.Conflict, "restart b, restart a"), (job.Failure.Kind, Effects));
+    }
+
+    [Fact]
+    public async Task Switchover_ThatWouldStayPending_IsNotRequested()
+    {
+        _database.Obstacle = "pg is banned from b";
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal(("pg is banned from b", "restart b"), (Assert.Single(job.Failure.Details), Effects));
+    }
+
+    [Theory]
+    [InlineData("restart pg", "restart b, switch to b", false)]
+    [InlineData("restart web pg", "restart b, switch to b, restart all of web", false)]
+    [InlineData("restart pg --force", "restart all of pg", true)]
+    [InlineData("restart pg-patroni", "restart all of pg-patroni", true)]
+    [InlineData("restart pg --dry-run", "", false)]
+    public async Task Command_RestartsEachDatabaseInTurn_OrSaysThatItsMembersStopTogether(
+        string line, string effects, bool warns)
+    {
+        await using var cluster = await StartAsync();
+
+        var run = await cluster.RunAsync(line.Split(' '));
+
+        Assert.Equal(
+            (ExitCodes.Ok, effects, warns),
+            (run.ExitCode, Effects, run.Error.Contains("together", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task Command_WithAResourceThatCannotRestart_LeavesTheDatabaseAlone()
+    {
+        await using var cluster = await StartAsync();
+        _database.Obstacle = "web does not run";
+
+        var run = await cluster.RunAsync("restart", "pg", "web");
+
+        Assert.Equal((ExitCodes.Refused, ""), (run.ExitCode, Effects));
+    }
+
+    [Theory]
+    [InlineData(StatusCode.InvalidArgument, "restart b, switch to b")]
+    [InlineData(StatusCode.PermissionDenied, "restart all of pg")]
+    [InlineData(StatusCode.FailedPrecondition, "")]
+    public async Task Command_WhoseJobIsRefused_TakesTheStepsItselfOnlyIfTheCoreLacksThatJob(
+        StatusCode code, string effects)
+    {
+        await using var cluster = await StartAsync();
+        cluster.Answer<StartJobRequest>(_ => throw new RpcException(new(code, "no")));
+
+        await cluster.RunAsync("restart", "pg");
+
+        Assert.Equal(effects, Effects);
+    }
+
+    private async Task<ScriptedCluster> StartAsync()
+    {
+        var cluster = await ScriptedCluster.StartAsync();
+        cluster.Otherwise = _database.Answer;
+        return cluster;
+    }
+}
