@@ -76,6 +76,11 @@ public sealed record HostProcess(ProcessKey Key, string Name, char State, int Pa
     /// <summary>Reads its <see cref="Linux.ProcessTag"/>; null if it has none, or has ended.</summary>
     public uint? ReadTag() => Linux.ProcessTag.Parse(Read(Key.Id, "limits") ?? "");
 
+    /// <summary>Reads the living children that its first thread has started; none once it has ended.</summary>
+    public IEnumerable<HostProcess> ReadChildren() =>
+        (Read(Key.Id, $"task/{Key.Id}/children") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .Select(id => Find(int.Parse(id, CultureInfo.InvariantCulture))).OfType<HostProcess>();
+
     /// <summary>Reads its command line; empty once it has ended.</summary>
     public string[] ReadArguments() => Read(Key.Id, "cmdline")?.Split('\0') ?? [];
 

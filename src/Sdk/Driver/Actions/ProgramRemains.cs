@@ -62,19 +62,16 @@ internal sealed record ProgramRemains(
         }
     }
 
-    /// <summary>Whether a process of a program's session is waiting for a processor.</summary>
-    public static bool IsStarved(ProgramRecord record)
-    {
-        try
-        {
-            return SessionOf(record, HostProcess.All()).Exists(process => process.IsStarved());
-        }
-        catch (IOException)
-        {
-            // A timer asks, and an exception there would end the driver.
-            return false;
-        }
-    }
+    /// <summary>Whether a program or one of its descendants is waiting for a processor.</summary>
+    /// <remarks>
+    /// On an overloaded host, a list of all processes takes longer than a script's programs live, and takes the
+    /// processor from them. So this follows the program's own children.
+    /// </remarks>
+    public static bool IsStarved(ProgramRecord record) =>
+        record.Leader is { } key && HostProcess.Find(key.Id) is { } leader && leader.Key == key && HasStarved(leader);
+
+    private static bool HasStarved(HostProcess process) => process.IsStarved()
+        || process.ReadChildren().Any(child => child.Session == process.Session && HasStarved(child));
 
     /// <summary>Its session, what carries its mark or was recorded, and all their descendants.</summary>
     private static List<HostProcess> FamilyOf(ProgramRecord record, out List<HostProcess> session)

@@ -47,7 +47,7 @@ internal sealed class OperationDeadline : IAsyncDisposable
 
     private void Count()
     {
-        // Looking costs a list of all processes, so operations of the usual length are never looked at.
+        // Operations of the usual length are never looked at.
         var isLate = _left <= _timeout / 2;
         var maySpare = _spared + Step <= _timeout * (StretchMax - 1);
         _looksToCalm = isLate && maySpare && _isStarved() ? LooksToCalm : _looksToCalm - 1;
