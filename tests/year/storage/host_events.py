@@ -77,9 +77,13 @@ def target_cut_in_resync(pair, host):
 @event(on="ledger", interrupts=TWO_PAUSES, power=True, seconds=150)
 def source_cut_in_resync(pair, host):
     """The ledger has to wait for the only complete copy."""
+    def serves():
+        pair.end_quarantine(host.other)
+        return pair.serves(2)
+
     with resyncing(pair, host):
         host.power("off")
-        until("the ledger", lambda: pair.serves(2))
+        until("the ledger", serves)
 
 
 @event(on="ledger", interrupts=TWO_PAUSES, power=True, blackout=True, seconds=240)
