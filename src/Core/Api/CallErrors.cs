@@ -1,4 +1,7 @@
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Api.Calls;
+using Microkernel.V1;
 
 namespace Microkernel.Api;
 
@@ -19,4 +22,24 @@ internal static class CallErrors
     public static RpcException Aborted(string message) => new(new Status(StatusCode.Aborted, message));
 
     public static RpcException Unavailable(string message) => new(new Status(StatusCode.Unavailable, message));
+
+    /// <param name="title">The object's kind and name.</param>
+    /// <param name="read">The revision that the caller has read.</param>
+    /// <param name="stored">Its revision now; null if it is gone.</param>
+    public static RpcException ObjectChanged(string title, long read, long? stored) => Aborted(stored is null
+        ? $"{title} was deleted after it was read (metadata.revision is {read})"
+        : $"{title} was changed after it was read (metadata.revision is {read}, but the stored one is {stored})")
+        .WithCode(CallFailureCode.ObjectChanged);
+
+    /// <summary>Adds the code by which programs tell an error from others with the same status.</summary>
+    public static RpcException WithCode(this RpcException error, CallFailureCode code)
+    {
+        var details = new Google.Rpc.Status
+        {
+            Code = (int)error.StatusCode,
+            Message = StatusMessage.Shorten(error.Status.Detail, ErrorTruncation.MessageMax),
+            Details = { Any.Pack(new CallFailure { Code = code }) },
+        };
+        return details.ToRpcException();
+    }
 }

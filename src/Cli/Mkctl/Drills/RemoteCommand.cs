@@ -14,7 +14,7 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
     /// <summary>A line that is longer is shown in pieces.</summary>
     private const int LineBytesMax = 4096;
 
-    /// <summary>Only its text tells this refusal from those that last.</summary>
+    /// <summary>The sidecar of 0.4.0 gives this refusal no code.</summary>
     private const string StillRuns = "still runs, under process";
 
     private readonly List<byte> _line = [];
@@ -47,8 +47,8 @@ internal sealed class RemoteCommand(CommandSession session, string node, List<by
         {
             // A reboot may be quicker than the answer. The next look shows whether it began.
         }
-        catch (CommandFailure e)
-            when (e.ExitCode == ExitCodes.Refused && e.Message.Contains(StillRuns, StringComparison.Ordinal))
+        catch (CommandFailure e) when (e.Code == CallFailureCode.HostBusy
+            || (e.ExitCode == ExitCodes.Refused && e.Message.Contains(StillRuns, StringComparison.Ordinal)))
         {
             return $"{node} is busy: {e.Message}";
         }

@@ -19,8 +19,14 @@ internal sealed class CommandFailure(
     /// <summary>Gets whether the cluster does not know the call, as a core of an earlier version does not.</summary>
     public bool IsUnknownCall { get; init; }
 
-    /// <summary>Gets the code with which a server has refused the call; null for any other failure.</summary>
+    /// <summary>Gets the status with which a server has refused the call; null for any other failure.</summary>
     public StatusCode? Refusal { get; init; }
+
+    /// <summary>Gets whether the cluster has refused the caller's role or credentials.</summary>
+    public bool IsDenied => Refusal is StatusCode.PermissionDenied or StatusCode.Unauthenticated;
+
+    /// <summary>Gets why the call failed, if the cluster has given a code.</summary>
+    public V1.CallFailureCode Code { get; init; }
 
     /// <summary>Creates a failure of the command line: an option or argument, its value, what was expected.</summary>
     public static CommandFailure Usage(string option, string? value, string expected) =>

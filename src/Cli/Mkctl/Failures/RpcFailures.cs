@@ -44,6 +44,7 @@ internal static partial class RpcFailures
             {
                 IsUnknownCall = e.StatusCode == StatusCode.Unimplemented,
                 Refusal = e.StatusCode,
+                Code = e.GetRpcStatus()?.GetDetail<V1.CallFailure>()?.Code ?? V1.CallFailureCode.Unspecified,
             },
         };
     }

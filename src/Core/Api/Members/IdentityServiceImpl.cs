@@ -174,7 +174,9 @@ internal sealed class IdentityServiceImpl(
         catch (RpcException e)
         {
             // The caller sees the leader's answer, without the way there.
-            throw new RpcException(new Status(e.StatusCode, e.Status.Detail));
+            throw new RpcException(new Status(e.StatusCode, e.Status.Detail), [.. e.Trailers.Where(IsDetails)]);
         }
+
+        static bool IsDetails(Metadata.Entry trailer) => trailer.Key == MetadataExtensions.StatusDetailsTrailerName;
     }
 }

@@ -215,7 +215,8 @@ internal sealed class OperationServiceImpl(
         var result = ResultIn(await tracker.WaitUntilAsync(now => ResultIn(now) is not null, ct))!;
         return result.Proof is { } proof
             ? new FenceResponse { Device = proof.Device, Duration = proof.Duration }
-            : throw CallErrors.Aborted($"{node} could not be verified off: {result.Reason}");
+            : throw CallErrors.Aborted($"{node} could not be verified off: {result.Reason}")
+                .WithCode(CallFailureCode.FencingFailed);
 
         // The fence action may have begun before it was asked for, or for somebody else: the node is off all the same.
         FenceResultRecord? ResultIn(ClusterSnapshot snapshot) =>

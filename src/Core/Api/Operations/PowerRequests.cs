@@ -59,7 +59,8 @@ internal sealed class PowerRequests(
     }
 
     private static Grpc.Core.RpcException NotOn(string node, List<string> failures) =>
-        CallErrors.Aborted($"{node} could not be powered on: {string.Join("; ", failures)}");
+        CallErrors.Aborted($"{node} could not be powered on: {string.Join("; ", failures)}")
+            .WithCode(V1.CallFailureCode.PowerOnFailed);
 
     /// <summary>An outlet that returns before the second one is off would make a false proof.</summary>
     private void RequireNoFencing(string node)

@@ -48,8 +48,7 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         var before = snapshot.Find(wanted.SpecCase, wanted.Name());
         if (wanted.Metadata?.Revision is { } expected and > 0 && expected != (before?.Metadata.Revision ?? 0))
         {
-            throw CallErrors.Aborted(
-                $"{wanted.Title()}: metadata.revision is {expected}, but it was changed at {before?.Metadata.Revision ?? 0}");
+            throw CallErrors.ObjectChanged(wanted.Title(), expected, before?.Metadata.Revision);
         }
 
         if (next.Secret is { } secret)

@@ -77,7 +77,7 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
             var found = Require(wanted.Name());
             if (wanted.Metadata.Revision > 0 && wanted.Metadata.Revision != found.Metadata.Revision)
             {
-                throw CallErrors.Aborted($"{found.Title()} was changed at {found.Metadata.Revision}");
+                throw CallErrors.ObjectChanged(found.Title(), wanted.Metadata.Revision, found.Metadata.Revision);
             }
 
             if (!Switchless(wanted).SaysTheSameAs(Switchless(found)))

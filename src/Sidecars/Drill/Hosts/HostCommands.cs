@@ -1,5 +1,6 @@
 using System.Globalization;
 using Google.Protobuf;
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.V1;
@@ -101,9 +102,13 @@ internal sealed class HostCommands(string folder)
             select Path.GetFileName(process);
         if (running.FirstOrDefault() is { } id)
         {
-            throw new RpcException(new Status(
-                StatusCode.FailedPrecondition,
-                $"the command of an earlier patch or migration still runs, under process {id}"));
+            throw new Google.Rpc.Status
+            {
+                Code = (int)StatusCode.FailedPrecondition,
+                // The mkctl of 0.4.0 searches for the words "still runs, under process".
+                Message = $"the command of an earlier patch or migration still runs, under process {id}",
+                Details = { Any.Pack(new CallFailure { Code = CallFailureCode.HostBusy }) },
+            }.ToRpcException();
         }
     }
 

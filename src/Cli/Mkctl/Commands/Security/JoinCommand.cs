@@ -97,7 +97,7 @@ internal sealed class JoinCommand : ClusterCommand
                 (invoker, options) => new IdentityService.IdentityServiceClient(invoker).JoinAsync(request, options),
                 cancellation);
         }
-        catch (CommandFailure e) when (e.Next == RpcFailures.UseAnotherRole)
+        catch (CommandFailure e) when (e.IsDenied)
         {
             throw new CommandFailure(
                 e.ExitCode, e.Message, $"For a new token, run 'mkctl node add {request.Node}' on a node.", e.Details);

@@ -1,0 +1,59 @@
+using Grpc.Core;
+using Microkernel.Api.Objects;
+using Microkernel.V1;
+using Simulation.Cluster.Faults;
+using Simulation.Cluster.Fields;
+using static Simulation.Cluster.Scenarios.Script;
+
+namespace Simulation.Cluster.Scenarios;
+
+/// <summary>What has failed is not reported as done, nor as another failure.</summary>
+internal static class Outcomes
+{
+    [Scenario(4)]
+    public static void Fencing_ThatNoDeviceVerifies_FailsWithItsOwnCode(Script script)
+    {
+        script.Rest();
+        var victim = script.World.Hosts.First(host => host != script.Leader);
+        script.World.Harm.ExcuseAll();
+        script.World.Moods.Power = PowerMood.Refuses;
+
+        var fencing = FailureOf(() => script.Ask(
+            script.Leader, core => core.Operations.Fence(new() { Node = victim.Name, Force = true }, Call)));
+        var powerOn = FailureOf(() => script.Ask(
+            script.Leader, core => core.Operations.PowerOn(new() { Node = victim.Name }, Call)));
+
+        Expect(CodeOf(fencing) == CallFailureCode.FencingFailed && fencing?.StatusCode == StatusCode.Aborted);
+        Expect(powerOn?.StatusCode != StatusCode.Aborted || CodeOf(powerOn) == CallFailureCode.PowerOnFailed);
+    }
+
+    [Scenario(2)]
+    public static void Edit_OfADeletedObject_SaysThatItWasDeleted(Script script)
+    {
+        script.Settle();
+        var edited = Stage.Read("Resource gone")[0];
+        edited.Metadata.Revision = 7;
+
+        var failure = FailureOf(() => script.Ask(
+            script.Leader, core => core.Get<ObjectWriter>().ApplyAsync(new() { Objects = { edited } }, null, default)));
+
+        Expect(CodeOf(failure) == CallFailureCode.ObjectChanged);
+        Expect(failure!.Status.Detail.StartsWith("Resource/gone was deleted", StringComparison.Ordinal));
+    }
+
+    public static RpcException? FailureOf(Action call)
+    {
+        try
+        {
+            call();
+            return null;
+        }
+        catch (RpcException e)
+        {
+            return e;
+        }
+    }
+
+    public static CallFailureCode? CodeOf(RpcException? failure) =>
+        failure?.GetRpcStatus()?.GetDetail<CallFailure>()?.Code;
+}
