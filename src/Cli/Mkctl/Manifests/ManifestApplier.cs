@@ -45,9 +45,15 @@ internal static class ManifestApplier
     /// <summary>Applies all, or none.</summary>
     public static async Task<ApplyResponse> ApplyAsync(
         CommandSession session, IReadOnlyList<Manifest> manifests, bool dryRun, CancellationToken cancellation,
-        bool strict = false, IEnumerable<V1.Object>? pruned = null, bool force = false)
+        bool strict = false, IEnumerable<V1.Object>? pruned = null, bool force = false, string previewDigest = "")
     {
-        var request = new ApplyRequest { DryRun = dryRun, Strict = strict, Force = force || session.IsForced };
+        var request = new ApplyRequest
+        {
+            DryRun = dryRun,
+            Strict = strict,
+            Force = force || session.IsForced,
+            PreviewDigest = previewDigest,
+        };
         request.Objects.Add(manifests.Select(m => m.Object));
         request.Prune.Add(pruned?.Select(o => o.Reference()) ?? []);
         try

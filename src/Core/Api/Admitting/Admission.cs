@@ -30,7 +30,11 @@ internal sealed record Change(
 /// <param name="Writes">What makes it.</param>
 /// <param name="Plan">The plan for the changed state, which spares the caller one of its own.</param>
 /// <param name="Assessment">What it costs; null for nothing.</param>
-internal sealed record Admitted(List<RequestOp> Writes, Plan? Plan = null, V1.Assessment? Assessment = null);
+internal sealed record Admitted(List<RequestOp> Writes, Plan? Plan = null, V1.Assessment? Assessment = null)
+{
+    /// <summary>Its <see cref="PreviewDigest"/>. That takes another plan, so only previews ask for it.</summary>
+    public Lazy<string> Digest { get; init; } = new(PreviewDigest.OfNothing);
+}
 
 /// <summary>
 /// The one check that every change by the API passes, and its dry run too. It judges the state that the writes would
@@ -44,10 +48,10 @@ internal sealed class Admission(
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
     public async Task<Admitted> AdmitAsync(
         ClusterSnapshot before, IReadOnlyList<RequestOp> writes, bool force, CancellationToken ct,
-        bool acceptsOutages = false)
+        bool acceptsOutages = false, string previewDigest = "")
     {
         var after = before.With(writes);
-        var admitted = await CheckAsync(before, after, force, ct, acceptsOutages);
+        var admitted = await CheckAsync(before, after, force, ct, acceptsOutages, previewDigest);
         var refreshes = Refreshes.Writes(Refreshes.CalledFor(before, after)).Where(one => !writes.Contains(one))
             .ToList();
         return admitted with
@@ -60,15 +64,23 @@ internal sealed class Admission(
         };
     }
 
-    /// <summary>Checks a change by the state that it would leave.</summary>
+    /// <summary>Checks a change by the state that it would leave, and against its preview if it had one.</summary>
     /// <exception cref="RpcException">FAILED_PRECONDITION: it is refused.</exception>
     public async Task<Admitted> CheckAsync(
-        ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct, bool acceptsOutages = false)
+        ClusterSnapshot before, ClusterSnapshot after, bool force, CancellationToken ct, bool acceptsOutages = false,
+        string previewDigest = "")
     {
         // Where the planner fails already, a change may be a step of the repair.
         var earlierPlan = new Lazy<Plan?>(() => plans.TryPlanOnceProbed(before));
         var expected = PlanComparison.Expected(before, after);
         var plan = plans.TryPlanOnceProbed(expected) ?? (earlierPlan.Value is null ? null : plans.PlanOf(after));
+        var digest = new Lazy<string>(() => PreviewDigest.Of(plans, before, expected, plan, earlierPlan));
+        if (previewDigest.Length > 0 && previewDigest != digest.Value)
+        {
+            throw CallErrors.Precondition("the cluster has changed, so this would not do what its preview showed")
+                .WithCode(V1.CallFailureCode.PreviewOutdated);
+        }
+
         var question = new CheckRequest
         {
             WithAddresses = !force && HostAddressRule.Added(before, after).Any(),
@@ -79,7 +91,7 @@ internal sealed class Admission(
         var impacts = plan is null || acceptsOutages
             ? []
             : await ImpactsAsync(change, new(before, expected, plan, earlierPlan), ct);
-        var risks = Enforce(await ObjectionsAsync(change, answers, plan, impacts, ct), impacts, force);
+        var risks = Enforce(await ObjectionsAsync(change, answers, plan, impacts, ct), impacts, digest, force);
 
         // The wait for a node that does not answer is long enough for it to be declared lost.
         var lost = tracker.Current.Members.Where(now => now.Value.State == MemberState.Unclean
@@ -88,15 +100,16 @@ internal sealed class Admission(
         {
             return await CheckAsync(
                 before with { Members = before.Members.SetItems(lost) },
-                after with { Members = after.Members.SetItems(lost) }, force, ct, acceptsOutages);
+                after with { Members = after.Members.SetItems(lost) }, force, ct, acceptsOutages, previewDigest);
         }
 
-        return new Admitted([], plan, impacts.Count + risks.Count == 0 ? null : new V1.Assessment
+        var assessment = impacts.Count + risks.Count == 0 ? null : new V1.Assessment
         {
             Impacts = { impacts },
             AcceptedRisks = { risks },
             Warnings = { ImpactRule.Warnings(impacts) },
-        });
+        };
+        return new Admitted([], plan, assessment) { Digest = digest };
     }
 
     /// <summary>Checks a change and commits it; null where a condition does not hold.</summary>
@@ -145,14 +158,15 @@ internal sealed class Admission(
     ];
 
     /// <summary>Returns the risks that are accepted.</summary>
-    private static List<string> Enforce(List<Objection> objections, List<V1.Impact> impacts, bool force)
+    private static List<string> Enforce(
+        List<Objection> objections, List<V1.Impact> impacts, Lazy<string> digest, bool force)
     {
         if (objections.Find(one => !one.IsRisk) is { } certain)
         {
-            throw new RefusalException(CallErrors.Precondition(certain.Reason), impacts);
+            throw new RefusalException(CallErrors.Precondition(certain.Reason), impacts, digest);
         }
 
         var risks = objections.ConvertAll(one => one.Reason);
-        return force || risks.Count == 0 ? risks : throw new RefusalException(RiskErrors.Of(risks), impacts);
+        return force || risks.Count == 0 ? risks : throw new RefusalException(RiskErrors.Of(risks), impacts, digest);
     }
 }

@@ -42,7 +42,8 @@ internal sealed class RemovalRequests(
                 $"{untouched} is unmanaged or in maintenance on {node}, so the cluster does not stop it");
         }
 
-        return admission.AdmitAsync(snapshot, [Tables.Removals.Put(node, record)], request.Force, ct);
+        return admission.AdmitAsync(
+            snapshot, [Tables.Removals.Put(node, record)], request.Force, ct, previewDigest: request.PreviewDigest);
     }
 
     /// <summary>Removes a node only if it runs nothing. The request keeps a start away meanwhile.</summary>

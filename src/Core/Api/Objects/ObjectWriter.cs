@@ -39,7 +39,7 @@ internal sealed class ObjectWriter(
         var prunedKeys = PrunedKeys(request);
         return ChangeAsync(
             snapshot => PrepareAsync(snapshot, request, prunedKeys, ct), request.DryRun, request.Force, audit, ct,
-            planned);
+            planned, request.PreviewDigest);
     }
 
     /// <summary>Validates objects, and returns the store as they would leave it.</summary>
@@ -53,13 +53,14 @@ internal sealed class ObjectWriter(
 
     public Task<DeleteResponse> DeleteAsync(
         IReadOnlyList<ObjectReference> references, bool dryRun, AuditRecord? audit, CancellationToken ct,
-        bool force = false, Action<Plan?>? planned = null) => ChangeAsync(
-        snapshot => Task.FromResult(PrepareDeletion(snapshot, references)), dryRun, force, audit, ct, planned);
+        bool force = false, Action<Plan?>? planned = null, string previewDigest = "") => ChangeAsync(
+        snapshot => Task.FromResult(PrepareDeletion(snapshot, references, dryRun)), dryRun, force, audit, ct, planned,
+        previewDigest);
 
     /// <summary>Prepares, admits and commits a change; again if somebody else has changed objects meanwhile.</summary>
     public async Task<T> ChangeAsync<T>(
         Func<ClusterSnapshot, Task<ObjectChange<T>>> prepare, bool dryRun, bool force, AuditRecord? audit,
-        CancellationToken ct, Action<Plan?>? planned = null)
+        CancellationToken ct, Action<Plan?>? planned = null, string previewDigest = "")
     {
         for (var attempt = 0; attempt < TriesMax; attempt++)
         {
@@ -69,7 +70,7 @@ internal sealed class ObjectWriter(
             ObjectsSize.Check(snapshot, change.Objects, store.Space);
             var admitted = change.Writes.Count == 0
                 ? new([])
-                : await admission.AdmitAsync(snapshot, change.Writes, force, ct);
+                : await admission.AdmitAsync(snapshot, change.Writes, force, ct, previewDigest: previewDigest);
             planned?.Invoke(admitted.Plan);
             if (dryRun || admitted.Writes.Count == 0)
             {
@@ -159,6 +160,7 @@ internal sealed class ObjectWriter(
                 ? admitted.Assessment
                 : new(admitted.Assessment ?? new()) { AcceptedRisks = { found.Risks } },
             AllPlaced = admitted.Plan?.Notices.All(notice => notice.Code != "no-node") == true,
+            PreviewDigest = request.DryRun ? admitted.Digest.Value : "",
         });
     }
 
@@ -192,7 +194,7 @@ internal sealed class ObjectWriter(
     }
 
     private static ObjectChange<DeleteResponse> PrepareDeletion(
-        ClusterSnapshot snapshot, IReadOnlyList<ObjectReference> references)
+        ClusterSnapshot snapshot, IReadOnlyList<ObjectReference> references, bool dryRun)
     {
         var after = snapshot.Objects.ToBuilder();
         foreach (var reference in references)
@@ -221,8 +223,13 @@ internal sealed class ObjectWriter(
         var gone = snapshot.Objects.Where(pair => !after.ContainsKey(pair.Key)).Select(pair => pair.Value).ToList();
         return new(
             [.. Deleting(snapshot, gone, []), .. heirs.Select(Put)], AuditOf(snapshot, heirs, gone),
-            (revision, admitted) =>
-                new DeleteResponse { Warnings = { warnings }, Revision = revision, Assessment = admitted.Assessment });
+            (revision, admitted) => new DeleteResponse
+            {
+                Warnings = { warnings },
+                Revision = revision,
+                Assessment = admitted.Assessment,
+                PreviewDigest = dryRun ? admitted.Digest.Value : "",
+            });
     }
 
     /// <summary>Commits admitted changes, and who made them; null when somebody else was quicker.</summary>

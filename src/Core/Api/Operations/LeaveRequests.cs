@@ -31,7 +31,7 @@ internal sealed class LeaveRequests(
     /// <summary>Has some nodes leave, or join, in one transaction.</summary>
     /// <exception cref="RpcException">UNAVAILABLE: there is no quorum, and it cannot wait for one.</exception>
     public async Task<ApplyResponse?> SetAsync(
-        IReadOnlyList<Object> nodes, bool leave, bool force, ServerCallContext context)
+        IReadOnlyList<Object> nodes, bool leave, bool force, string previewDigest, ServerCallContext context)
     {
         var isOwn = nodes is [var only] && only.Name() == self.Node;
         if (isOwn)
@@ -41,7 +41,8 @@ internal sealed class LeaveRequests(
 
         // A kept request ends with the core. A node that is known to have left is refused, so its host asks again.
         var isDraining = tracker.Current.HasReportOf(self) && !tracker.Current.Reports[self.Node].Left;
-        var mayWait = isOwn && (leave || !nodes[0].Node.Leave || isDraining);
+        // A preview cannot vouch for what happens at some later time.
+        var mayWait = isOwn && previewDigest.Length == 0 && (leave || !nodes[0].Node.Leave || isDraining);
         if (mayWait && !quorum.HasQuorum)
         {
             await KeepAsync(leave);
@@ -57,7 +58,7 @@ internal sealed class LeaveRequests(
             var audit = trail.Begin(
                 context, nodes is [var one] ? one.Title() : "all nodes", leave ? "leave" : "rejoin");
             var written = await WriteAsync(
-                [.. nodes.Select(node => node.Name())], leave, force, audit, context.CancellationToken);
+                [.. nodes.Select(node => node.Name())], leave, force, previewDigest, audit, context.CancellationToken);
             if (written is not null)
             {
                 AuditInterceptor.MarkWritten(context);
@@ -75,6 +76,13 @@ internal sealed class LeaveRequests(
             await kernel.InvokeAsync(takeover.RequireVote);
             throw;
         }
+    }
+
+    /// <summary>Returns a node as its leave or its return declares it.</summary>
+    public static Object Switched(ClusterSnapshot snapshot, Object node, bool leave)
+    {
+        var endsStandby = !leave && StoredJobs.HasLeftInStandby(snapshot, node);
+        return new Object(node) { Node = { Leave = leave, Standby = node.Node.Standby && !endsStandby } };
     }
 
     /// <summary>Tells the other nodes how this host is about to go, if there is a quorum.</summary>
@@ -98,7 +106,7 @@ internal sealed class LeaveRequests(
     {
         if (pendingLeave.Leaves is { } leave && quorum.HasQuorum)
         {
-            await kernel.OffloadAsync(() => WriteAsync([self.Node], leave, force: true, audit: null, ct));
+            await kernel.OffloadAsync(() => WriteAsync([self.Node], leave, force: true, "", audit: null, ct));
             pendingLeave.Recorded(leave);
         }
         return null;
@@ -108,7 +116,8 @@ internal sealed class LeaveRequests(
 
     /// <summary>Returns null if nothing was to be changed.</summary>
     private async Task<ApplyResponse?> WriteAsync(
-        IReadOnlyList<string> names, bool leave, bool force, AuditRecord? audit, CancellationToken ct)
+        IReadOnlyList<string> names, bool leave, bool force, string previewDigest, AuditRecord? audit,
+        CancellationToken ct)
     {
         // After a boot this node may not have applied its own leaving yet.
         var snapshot = await writer.ReadBarrierAsync(ct);
@@ -117,22 +126,21 @@ internal sealed class LeaveRequests(
             throw CallErrors.Unavailable($"{only} has not returned from its shutdown yet");
         }
 
-        bool EndsStandby(Object node) => !leave && StoredJobs.HasLeftInStandby(snapshot, node);
-        var changed = snapshot.OfKind(Object.SpecOneofCase.Node)
-            .Where(node => names.Contains(node.Name()) && (node.Node.Leave != leave || EndsStandby(node)))
-            .Select(node => node.Clone()).ToList();
+        List<Object> changed =
+        [
+            .. from node in snapshot.OfKind(Object.SpecOneofCase.Node)
+               where names.Contains(node.Name())
+               let next = Switched(snapshot, node, leave)
+               where !next.Equals(node)
+               select next,
+        ];
         if (changed.Count == 0)
         {
             return null;
         }
 
-        foreach (var node in changed)
-        {
-            node.Node.Standby &= !EndsStandby(node);
-            node.Node.Leave = leave;
-        }
-
-        var written = await objects.ApplyAsync(new() { Objects = { changed }, Force = force }, audit, ct);
+        var written = await objects.ApplyAsync(
+            new() { Objects = { changed }, Force = force, PreviewDigest = previewDigest }, audit, ct);
         foreach (var name in changed.Select(node => node.Name()))
         {
             events.Record(EventFactory.About("Node", name, "LeaveChanged", Severity.Info,

@@ -71,7 +71,8 @@ internal sealed class OperationServiceImpl(
         node.Node.Standby = request.Standby;
         var audit = trail.Begin(context, node.Title(), request.Standby ? "standby" : "unstandby");
         var written = await objects.ApplyAsync(
-            new() { Objects = { node }, Force = request.Force }, audit, context.CancellationToken);
+            new() { Objects = { node }, Force = request.Force, PreviewDigest = request.PreviewDigest }, audit,
+            context.CancellationToken);
         AuditInterceptor.MarkWritten(context);
         events.Record(EventFactory.About("Node", request.Node, "StandbyChanged", Severity.Info,
             request.Standby ? $"{request.Node} goes into standby" : $"{request.Node} comes out of standby"));
@@ -81,7 +82,8 @@ internal sealed class OperationServiceImpl(
 
     public override async Task<SetLeaveResponse> SetLeave(SetLeaveRequest request, ServerCallContext context)
     {
-        var written = await leaves.SetAsync(NodesOf(request), request.Leave, IsForced(request, context), context);
+        var written = await leaves.SetAsync(
+            NodesOf(request), request.Leave, IsForced(request, context), request.PreviewDigest, context);
         if (request is { Leave: true, AllNodes: false } && request.Node == self.Node)
         {
             await leaves.AnnounceAsync(request.PowersOff ? Shutdown.PowerOff : Shutdown.Any, context.CancellationToken);
@@ -205,7 +207,7 @@ internal sealed class OperationServiceImpl(
         ClusterSnapshot snapshot, FenceRequest request, FenceRequestRecord record, CancellationToken ct) =>
         admission.AdmitAsync(
             snapshot, [Tables.FenceRequests.Put(request.Node, record)], IsForced(request), ct,
-            acceptsOutages: request.Expires);
+            acceptsOutages: request.Expires, request.PreviewDigest);
 
     /// <summary>A driver that asks to protect its data has no choice.</summary>
     private static bool IsForced(FenceRequest request) => request.Force || request.UnlessStopped.Length > 0;
@@ -341,7 +343,8 @@ internal sealed class OperationServiceImpl(
             + request.StandbyNodes.Count + request.ActiveNodes.Count);
         if (request.CheckedLeave is { } leave)
         {
-            request.Objects.Add(NodesOf(leave).Select(node => new Object(node) { Node = { Leave = leave.Leave } }));
+            request.Objects.Add(
+                NodesOf(leave).Select(node => LeaveRequests.Switched(tracker.Current, node, leave.Leave)));
             request.Force = IsForced(leave, context);
         }
 
@@ -352,7 +355,7 @@ internal sealed class OperationServiceImpl(
             await writer.ReadBarrierAsync(context.CancellationToken);
         }
 
-        var plan = await forecast.PlanAsync(request, context.CancellationToken);
+        var (plan, planned) = await forecast.PlanAsync(request, context.CancellationToken);
         if (request is { Goal: not null, Assess: false } && plan.Obstacles.Count == 0)
         {
             return plan;
@@ -360,13 +363,16 @@ internal sealed class OperationServiceImpl(
 
         try
         {
-            plan.Assessment = (await DryRunAsync(tracker.Current, request, context.CancellationToken))?.Assessment;
+            var admitted = await DryRunAsync(planned, request, context.CancellationToken);
+            plan.Assessment = admitted?.Assessment;
+            plan.PreviewDigest = admitted?.Digest.Value ?? "";
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.FailedPrecondition)
         {
             plan.Notices.Add(new PlanNotice { Code = "refused", Message = $"it would be refused: {e.Status.Detail}" });
             plan.Obstacles.Add(e.Status.Detail);
             plan.Assessment = (e as RefusalException)?.Assessment;
+            plan.PreviewDigest = (e as RefusalException)?.Digest ?? "";
         }
         return plan;
     }

@@ -47,7 +47,8 @@ internal sealed class ResourceRequests(
             throw CallErrors.Precondition(obstacle);
         }
 
-        var admitted = await admission.AdmitAsync(snapshot, [Tables.Moves.Put(name, move)], request.Force, ct);
+        var admitted = await admission.AdmitAsync(
+            snapshot, [Tables.Moves.Put(name, move)], request.Force, ct, previewDigest: request.PreviewDigest);
         var written = await WriteAllAsync(admitted);
         events.Record(EventFactory.About("Resource", name, "MoveRequested", Severity.Info,
             request.Node.Length > 0 ? $"{name} is to move to {request.Node}" : $"{name} is to leave {from}"));
@@ -106,7 +107,8 @@ internal sealed class ResourceRequests(
         }
 
         return await admission.AdmitAsync(
-            snapshot, [.. restarts.Select(one => Tables.Restarts.Put(one.Key, one.Value))], request.Force, ct);
+            snapshot, [.. restarts.Select(one => Tables.Restarts.Put(one.Key, one.Value))], request.Force, ct,
+            previewDigest: request.PreviewDigest);
     }
 
     public async Task<CleanupResponse> CleanupAsync(CleanupRequest request)

@@ -58,6 +58,9 @@ internal sealed class PlanQuery(
     public Plan? TryPlanOnceProbed(ClusterSnapshot supposed) =>
         TryPlan(supposed, node => ActiveState.On(supposed, node.Name).Any() ? OnceJoined(node) : node);
 
+    /// <summary>The same once all nodes are probed.</summary>
+    public Plan? TryPlanAllProbed(ClusterSnapshot supposed) => TryPlan(supposed, OnceJoined);
+
     /// <summary>The plan at a later time, with all nodes probed; null where the planner fails.</summary>
     public Plan? TryPlanAt(ClusterSnapshot supposed, DateTimeOffset at) => TryPlan(supposed, OnceJoined, at);
 

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Api.Calls;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
+using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
 using Microkernel.Node.V1;
@@ -76,12 +77,20 @@ internal static class WhatIf
                 : snapshot.Deletions,
             Members = members,
             Moves = moves,
+            Restarts = snapshot.Restarts.SetItems(RestartsOf(snapshot, request)),
             Obstacles = request.WithoutObstacles ? ClusterSnapshot.Empty.Obstacles : snapshot.Obstacles,
         });
     }
 
+    private static Dictionary<string, RestartRecord> RestartsOf(ClusterSnapshot snapshot, GetPlanRequest request) =>
+        request is { CheckedRestart: { } restart, Objects: [] }
+            ? restart.Resources.Distinct().ToDictionary(
+                name => Tables.RestartKey(name, snapshot.Revision),
+                name => Restarts.Of(snapshot, name, RequestedNames.MembersOf(snapshot, name), default))
+            : [];
+
     /// <summary>The probes at the end of a maintenance are expected to find what the last ones found.</summary>
-    private static ClusterSnapshot WithKeptClaimsReleased(ClusterSnapshot before, ClusterSnapshot after)
+    public static ClusterSnapshot WithKeptClaimsReleased(ClusterSnapshot before, ClusterSnapshot after)
     {
         foreach (var (at, record) in before.StoredResources.Notable
             .Where(pair => pair.Value.Kept != KeptClaim.Unspecified))

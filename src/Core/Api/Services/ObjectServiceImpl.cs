@@ -69,7 +69,7 @@ internal sealed class ObjectServiceImpl(
         Plan? plan = null;
         var response = await writer.DeleteAsync(
             request.Objects, request.DryRun, trail.Begin(context, "", ""), context.CancellationToken, request.Force,
-            admitted => plan = admitted);
+            admitted => plan = admitted, request.PreviewDigest);
         AuditInterceptor.MarkWritten(context);
         response.Warnings.Add(await drill.FindAsync(
             response.Revision, [], request.DryRun ? request.Objects : [],

@@ -10,18 +10,22 @@ namespace Microkernel.Api.Waiting;
 
 /// <summary>Plans a supposed change, and finds what would keep it from its goal for certain.</summary>
 internal sealed class GoalForecast(
-    KernelContext kernel, LocalStatus local, StatusBuilder status, PlanQuery plans, TimeProvider time)
+    KernelContext kernel, ClusterTracker tracker, LocalStatus local, StatusBuilder status, PlanQuery plans,
+    TimeProvider time)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>So long probes are waited for if the answer depends on them.</summary>
     private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(10);
 
-    public async Task<GetPlanResponse> PlanAsync(GetPlanRequest request, CancellationToken ct)
+    /// <summary>Returns the plan, and the state of the store that it was made for.</summary>
+    public async Task<(GetPlanResponse Plan, ClusterSnapshot Basis)> PlanAsync(
+        GetPlanRequest request, CancellationToken ct)
     {
         if (request.Goal is null && !ImpliedGoals(request, new()).Any())
         {
-            return plans.Read(request);
+            var snapshot = tracker.Current;
+            return (plans.Read(snapshot, request), snapshot);
         }
 
         for (var began = time.GetTimestamp(); ; await Task.Delay(PollInterval, time, ct))
@@ -39,7 +43,7 @@ internal sealed class GoalForecast(
             {
                 outlook.Plan.Obstacles.Add(blocked.Where(obstacles.AreFinal).SelectMany(obstacles.Of).Distinct());
                 outlook.Plan.Obstacles.Add(outlook.Plan.Obstacles.Count > 0 ? Advice(request, view.Snapshot) : []);
-                return outlook.Plan;
+                return (outlook.Plan, view.Snapshot);
             }
         }
     }

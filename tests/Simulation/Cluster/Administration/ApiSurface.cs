@@ -11,6 +11,7 @@ internal static class ApiSurface
 {
     private const string Credentials = "it changes only who may call; the hazard Certificates plays that";
     private const string Programs = "it starts a program of the real host; swaps and restarts are drawn as faults";
+    private const string Previewed = "a drawn digest is only refused; the scenarios of Previews play it";
     private const string Stamped = "the cluster sets it";
 
     /// <summary>Calls, services and fields that are not drawn, each with the reason.</summary>
@@ -43,6 +44,14 @@ internal static class ApiSurface
         ["ObjectMeta.manifest_holds"] = "the cluster sets it",
         ["ObjectMeta.ended_holds"] = "an edit with a revision has the same effect, and is drawn",
         ["CleanupRequest.confirm_stopped"] = "it is an operator's word, which may be false; a scenario plays it",
+        ["ApplyRequest.preview_digest"] = Previewed,
+        ["DeleteRequest.preview_digest"] = Previewed,
+        ["FenceRequest.preview_digest"] = Previewed,
+        ["MoveRequest.preview_digest"] = Previewed,
+        ["RemoveNodeRequest.preview_digest"] = Previewed,
+        ["RestartRequest.preview_digest"] = Previewed,
+        ["SetLeaveRequest.preview_digest"] = Previewed,
+        ["SetStandbyRequest.preview_digest"] = Previewed,
     };
 
     /// <summary>The calls that are drawn.</summary>

@@ -72,7 +72,7 @@ internal sealed class SimulatedCalls(
         await using var registration = options.CancellationToken.Register(() => Fail(
             new Status(StatusCode.Cancelled, "it was given up")));
         var copy = Copy(request);
-        Carry(back: false, () => Serve(method, copy, Answer, Fail, given.Token), Lose);
+        Carry(back: false, () => Serve(method, copy, Answer, Refuse, given.Token), Lose);
         try
         {
             return await answer.Task;
@@ -84,25 +84,28 @@ internal sealed class SimulatedCalls(
 
         void Answer(TResponse response) => Carry(back: true, () => answer.TrySetResult(response), Lose);
         void Lose() => Fail(new Status(StatusCode.Unavailable, "the connection is dead"));
-        void Fail(Status status) => answer.TrySetException(new RpcException(status));
+        void Fail(Status status) => Refuse(new RpcException(status));
+        void Refuse(RpcException error) => answer.TrySetException(error);
     }
 
     private void Serve<TRequest, TResponse>(
-        Method<TRequest, TResponse> method, TRequest request, Action<TResponse> answer, Action<Status> fail,
+        Method<TRequest, TResponse> method, TRequest request, Action<TResponse> answer, Action<RpcException> refuse,
         CancellationToken given)
         where TRequest : class
         where TResponse : class
     {
         if (find() is not { Process.IsAlive: true } server)
         {
-            fail(new Status(
+            Fail(new Status(
                 StatusCode.Unavailable, "nobody listens", new SocketException((int)SocketError.ConnectionRefused)));
             return;
         }
 
         var gone = server.Process.Ended.Register(() => world.Events.Plan(
-            5, () => fail(new Status(StatusCode.Unavailable, "the connection broke"))));
+            5, () => Fail(new Status(StatusCode.Unavailable, "the connection broke"))));
         server.Process.Do(() => _ = RunAsync());
+
+        void Fail(Status status) => refuse(new RpcException(status));
 
         async Task RunAsync()
         {
@@ -115,7 +118,7 @@ internal sealed class SimulatedCalls(
             }
             catch (RpcException e)
             {
-                Carry(back: true, () => fail(new Status(e.StatusCode, e.Status.Detail)), () => { });
+                Carry(back: true, () => refuse(new(new Status(e.StatusCode, e.Status.Detail), e.Trailers)), () => { });
             }
 #pragma warning disable CA1031 // Whatever a service throws is a finding.
             catch (Exception e) when (e is not OperationCanceledException)
@@ -125,7 +128,7 @@ internal sealed class SimulatedCalls(
             }
             catch (OperationCanceledException)
             {
-                Carry(back: true, () => fail(new Status(StatusCode.Cancelled, "it was given up")), () => { });
+                Carry(back: true, () => Fail(new Status(StatusCode.Cancelled, "it was given up")), () => { });
             }
             finally
             {

@@ -62,6 +62,9 @@ internal sealed class ResumeCommand : ClusterCommand
             Objects = { await ReleasedAsync(session, cancellation) },
             LostNodes = { silent.Select(node => node.Name) },
         };
+        // A silent node may be declared lost or confirmed off meanwhile, which this plan supposes already.
+        var isAsked = !session.Value(_yes) && !session.Value(_dryRun);
+        var digest = isAsked && !silent.Any() ? await DigestAsync(session, supposed, cancellation) : "";
         var plan = await PlanView.AskAsync(session, supposed, cancellation);
         session.Print(plan, [], () => RestoreFindings.Show(session, status, plan));
         if (Awaited(session, status) is [_, ..] nodes)
@@ -86,7 +89,7 @@ internal sealed class ResumeCommand : ClusterCommand
             return ExitCodes.Ok;
         }
 
-        if (!session.Value(_yes) && !Confirmation.Confirms(session, "Let the cluster act? [y/N] ", "y", "--yes"))
+        if (isAsked && !Confirmation.Confirms(session, "Let the cluster act? [y/N] ", "y", "--yes"))
         {
             throw new CommandFailure(ExitCodes.Refused, "The cluster stays in maintenance.");
         }
@@ -102,10 +105,14 @@ internal sealed class ResumeCommand : ClusterCommand
 
         await ChangeCommand.ApplyAsync(
             session, () => ReleasedAsync(session, cancellation), cancellation,
-            force: files.Count + Lost(session).Length > 0);
+            force: files.Count + Lost(session).Length > 0, previewDigest: digest);
         session.Remark("The cluster manages its resources again. Follow it with 'mkctl status --watch'.");
         return ExitCodes.Ok;
     }
+
+    private static async Task<string> DigestAsync(
+        CommandSession session, GetPlanRequest supposed, CancellationToken ct) =>
+        (await PlanView.AskAsync(session, new(supposed) { Assess = true, Force = true }, ct)).PreviewDigest;
 
     private static Task<IReadOnlyList<V1.Object>> ReleasedAsync(CommandSession session, CancellationToken ct) =>
         MaintenanceCommand.SwitchedAsync(session, ["cluster/cluster"], on: false, ct);

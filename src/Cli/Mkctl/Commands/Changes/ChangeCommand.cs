@@ -94,7 +94,7 @@ internal abstract class ChangeCommand : ClusterCommand
     /// <summary>Reads, changes and applies, again where somebody else changed an object in between.</summary>
     internal static async Task<(IReadOnlyList<V1.Object> Changed, ApplyResponse Answer)> ApplyAsync(
         CommandSession session, Func<Task<IReadOnlyList<V1.Object>>> change, CancellationToken cancellation,
-        bool dryRun = false, bool strict = false, bool force = false)
+        bool dryRun = false, bool strict = false, bool force = false, string previewDigest = "")
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -102,7 +102,8 @@ internal abstract class ChangeCommand : ClusterCommand
             try
             {
                 return (objects, await ManifestApplier.ApplyAsync(
-                    session, [.. objects.Select(ToManifest)], dryRun, cancellation, strict, force: force));
+                    session, [.. objects.Select(ToManifest)], dryRun, cancellation, strict, force: force,
+                    previewDigest: previewDigest));
             }
             catch (CommandFailure e) when (e.ExitCode == ExitCodes.Conflict && attempt < TriesMax)
             {
