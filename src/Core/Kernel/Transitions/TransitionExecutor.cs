@@ -188,7 +188,7 @@ internal sealed partial class TransitionExecutor(
 
         var wait = attempt.IsCompletedSuccessfully ? fencings.Wait(key.Node) : _backOff.Failed(key, snapshot);
         _backlog = attempt.IsCompletedSuccessfully ? _backlog : null;
-        publisher.Ended(key, attempt.IsCompletedSuccessfully);
+        publisher.Ended(key, attempt.IsCompletedSuccessfully && await attempt);
         Progressed?.Invoke();
         if (wait > TimeSpan.Zero)
         {
@@ -196,16 +196,18 @@ internal sealed partial class TransitionExecutor(
         }
     }
 
-    private async Task FenceAsync(PlannedAction action, ClusterSnapshot snapshot, CancellationToken ct)
+    /// <summary>Returns whether the node is verified off.</summary>
+    private async Task<bool> FenceAsync(PlannedAction action, ClusterSnapshot snapshot, CancellationToken ct)
     {
         if (action.Node == self.Node)
         {
             await HandOverAsync(snapshot, ct);
-            return;
+            return false;
         }
 
         var decision = members.DecisionToFence(snapshot, action.Node);
-        await fencing.FenceAsync(new FencingRequest(action.Node, action.Reason, leader) { Decision = decision }, ct);
+        var request = new FencingRequest(action.Node, action.Reason, leader) { Decision = decision };
+        return await fencing.FenceAsync(request, ct) is null;
     }
 
     /// <summary>A request to fence this node takes another leader. Returns whether there is one now.</summary>
@@ -243,7 +245,8 @@ internal sealed partial class TransitionExecutor(
     /// <param name="lists">What agents of notified clones learn with the action; empty for others.</param>
     /// <param name="snapshot">The store that it was planned from.</param>
     /// <param name="ct">Ends with the leadership.</param>
-    private async Task DispatchAsync(
+    /// <summary>Returns whether the agent has succeeded.</summary>
+    private async Task<bool> DispatchAsync(
         PlannedAction action, IReadOnlyDictionary<string, string> lists, ClusterSnapshot snapshot, CancellationToken ct)
     {
         var request = new ExecuteRequest
@@ -286,6 +289,8 @@ internal sealed partial class TransitionExecutor(
             // The next plan has the same action again, so it needs the back-off.
             throw new RpcException(new Status(StatusCode.FailedPrecondition, response.Reason));
         }
+
+        return response.Succeeded;
     }
 
     private static bool IgnoresFailure(ClusterSnapshot snapshot, PlannedAction action) =>

@@ -1,5 +1,7 @@
 using Grpc.Core;
 using Microkernel.Api.Objects;
+using Microkernel.Kernel.State;
+using Microkernel.Store;
 using Microkernel.V1;
 using Simulation.Cluster.Faults;
 using Simulation.Cluster.Fields;
@@ -25,6 +27,23 @@ internal static class Outcomes
 
         Expect(CodeOf(fencing) == CallFailureCode.FencingFailed && fencing?.StatusCode == StatusCode.Aborted);
         Expect(powerOn?.StatusCode != StatusCode.Aborted || CodeOf(powerOn) == CallFailureCode.PowerOnFailed);
+    }
+
+    [Scenario(4)]
+    public static void Fencing_ThatFailsAgainAndAgain_IsNoStepThatIsDone(Script script)
+    {
+        script.Rest();
+        script.World.Moods.Power = PowerMood.Refuses;
+        Break(script.World.Hosts.First(host => host != script.Leader));
+        script.Wait(20);
+        var (done, failures) = (Status(script.Leader).Transition.Done, Failures());
+
+        script.Wait(70);
+
+        Expect(Failures() > failures);
+        Expect(Status(script.Leader).Transition.Done == done);
+
+        int Failures() => EventsOf(script).Count(one => one.Code == "FencingFailed");
     }
 
     [Scenario(2)]
@@ -56,4 +75,10 @@ internal static class Outcomes
 
     public static CallFailureCode? CodeOf(RpcException? failure) =>
         failure?.GetRpcStatus()?.GetDetail<CallFailure>()?.Code;
+
+    private static IEnumerable<Event> EventsOf(Script script) => script.Ask(
+        script.Leader,
+        async core => await core.Get<IKeyValueStore>().RangeAsync(
+            new() { Key = Tables.Events.Begin, RangeEnd = Tables.Events.End }, default))
+        .Kvs.Select(pair => Event.Parser.ParseFrom(pair.Value));
 }
