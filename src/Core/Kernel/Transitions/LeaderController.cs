@@ -95,10 +95,9 @@ internal sealed class LeaderController(
         var dispatched = publisher.UnderWayKeys;
         var (plan, took) = await planner.PlanAsync(snapshot, ct);
         await writer.WriteAsync([.. plan.FulfilledMoves.Select(move => Tables.Moves.Delete(move.Resource))], ct);
-        foreach (var move in plan.FulfilledMoves)
+        foreach (var ended in MoveEvents.Of(snapshot, plan))
         {
-            events.Record(EventFactory.About("Resource", move.Resource, "MoveFulfilled", V1.Severity.Info,
-                $"the move of {move.Resource} is finished"));
+            events.Record(ended);
         }
 
         await writer.WriteAsync(Restarts.Forget(snapshot, plan), ct);

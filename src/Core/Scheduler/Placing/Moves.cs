@@ -15,6 +15,9 @@ internal sealed class Moves(TargetPlacement target)
 
     public List<RequestedMove> Fulfilled { get; } = [];
 
+    /// <summary>Gets why some of those have ended without success, by resource.</summary>
+    public Dictionary<string, string> Failed { get; } = [];
+
     public List<Notice> Notices { get; } = [];
 
     private ClusterState State => target.State;
@@ -55,6 +58,12 @@ internal sealed class Moves(TargetPlacement target)
         if (isThere && (refusal is not null || haveArrived))
         {
             Fulfilled.Add(request);
+            // A group whose first member has arrived goes back if a later one fails to start.
+            var stays = resource.Instances.Any(instance => target.NodesOf(instance, isRole).Meets(wanted));
+            if (refusal is not null && !stays)
+            {
+                Failed[request.Resource] = $"{refusal}";
+            }
         }
         else if (refusal is not null)
         {

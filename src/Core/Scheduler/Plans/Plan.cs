@@ -25,8 +25,11 @@ public sealed record Plan
     /// <summary>Gets the nodes of a pair that could run all that is placed; empty in other clusters.</summary>
     public IReadOnlyList<string> StandIns { get; init; } = [];
 
-    /// <summary>Gets the move requests that are fulfilled and can be deleted.</summary>
+    /// <summary>Gets the move requests that have ended and can be deleted.</summary>
     public required IReadOnlyList<RequestedMove> FulfilledMoves { get; init; }
+
+    /// <summary>Gets why some of those moves are being undone, by resource.</summary>
+    public IReadOnlyDictionary<string, string> FailedMoves { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>Gets when time alone may change the plan, as when a failure expires; null: never.</summary>
     public DateTimeOffset? RecheckAt { get; init; }

@@ -38,6 +38,7 @@ internal sealed class PlanWriter(TargetPlacement target)
                 .ToDictionary(node => node.Name, node => $"{node.WhyUnhealthy}"),
             StandIns = StandInFinder.Find(target),
             FulfilledMoves = target.Moves.Fulfilled,
+            FailedMoves = target.Moves.Failed,
             RecheckAt = target.State.RecheckAt,
             IsProvenBest = target.Model.Problems.TrueForAll(problem => problem.IsProven),
         };

@@ -47,6 +47,31 @@ internal static class Outcomes
     }
 
     [Scenario(2)]
+    public static void Move_OfAGroupThatFallsBack_IsReportedAsFailed(Script script)
+    {
+        var stage = new Stage(script)
+            .Then("Resource a; Resource b; Group g = members: [a, b]; Location home = resource: g, node: n1, score: 1");
+        stage.Fail(Microkernel.Driver.V1.ResourceAction.Start, "b", "n2");
+
+        script.Ask(stage["n1"], core => core.Operations.Move(new() { Resource = "g", Node = "n2" }, Call));
+
+        Expect(stage.Rest().Places == "a@n1 b@n1", stage.Places);
+        Expect(MoveCodes(script) == "MoveRequested MoveFailed", MoveCodes(script));
+    }
+
+    [Scenario(2)]
+    public static void Move_OfAResourceWhoseStartFails_IsNotReportedAsFinished(Script script)
+    {
+        var stage = new Stage(script).Then("Resource a; Location home = resource: a, node: n1, score: 1");
+        stage.Fail(Microkernel.Driver.V1.ResourceAction.Start, "a", "n2");
+
+        script.Ask(stage["n1"], core => core.Operations.Move(new() { Resource = "a", Node = "n2" }, Call));
+
+        Expect(stage.Rest().Places == "a@n1", stage.Places);
+        Expect(!MoveCodes(script).Contains("MoveFulfilled", StringComparison.Ordinal));
+    }
+
+    [Scenario(2)]
     public static void Edit_OfADeletedObject_SaysThatItWasDeleted(Script script)
     {
         script.Settle();
@@ -75,6 +100,9 @@ internal static class Outcomes
 
     public static CallFailureCode? CodeOf(RpcException? failure) =>
         failure?.GetRpcStatus()?.GetDetail<CallFailure>()?.Code;
+
+    private static string MoveCodes(Script script) => string.Join(
+        ' ', EventsOf(script).Select(one => one.Code).Where(code => code.StartsWith("Move", StringComparison.Ordinal)));
 
     private static IEnumerable<Event> EventsOf(Script script) => script.Ask(
         script.Leader,
