@@ -107,9 +107,20 @@ internal static class ResourceStatuses
                 ? $"{monitoring.Self} does not run it, and without a quorum cannot tell whether another node does"
             : records.Select(one => one.Record)
                 .FirstOrDefault(record => record is { State: RecordedState.Failed, UnmanagedFinding.Length: > 0 })
-                ?.UnmanagedFinding ?? heldUp.GetValueOrDefault(name)
-                    ?? (status.Failures.Count > 0 ? status.Failures[^1].Reason : "");
+                ?.UnmanagedFinding ?? heldUp.GetValueOrDefault(name) ?? FailureReason(status);
         return status;
+    }
+
+    /// <summary>The failure that counts now, else the latest. It names its node unless the state does.</summary>
+    public static string FailureReason(ResourceStatus status)
+    {
+        var failedOn = status.Instances.Where(one => one.State == RunState.Failed).Select(one => one.Node).ToList();
+        return status.Failures.MaxBy(one => (failedOn.Contains(one.Node), one.Time?.ToDateTimeOffset())) switch
+        {
+            null => "",
+            { } last when failedOn is [var only] && only == last.Node => last.Reason,
+            { } last => $"{last.Operation} failed on {last.Node}: {last.Reason}",
+        };
     }
 
     /// <summary>What is said of all instances together is what most needs to be known of any.</summary>

@@ -109,7 +109,8 @@ internal sealed class Explainer(TargetPlacement target, Plan plan)
 
         if (instance.StickyOn.Has(node.Index) && !isOfSibling && declared.Stickiness > 0)
         {
-            yield return Part(declared.Stickiness, new Reason(ReasonKind.Stickiness));
+            var kind = instance.RunsOn(node.Index) ? ReasonKind.Stickiness : ReasonKind.EarlierPlace;
+            yield return Part(declared.Stickiness, new Reason(kind));
         }
     }
 

@@ -10,6 +10,7 @@ internal sealed class PlanWriter(TargetPlacement target)
 {
     private static readonly string OnlyNode = $"{new Reason(ReasonKind.OnlyNode)}";
     private static readonly string Stays = $"{new Reason(ReasonKind.Stays)}";
+    private static readonly string WasPlaced = $"{new Reason(ReasonKind.WasPlaced)}";
     private static readonly string IsBest = $"{new Reason(ReasonKind.IsBest)}";
 
     private readonly List<Placement> _placements = new(target.State.Instances.Count);
@@ -88,7 +89,8 @@ internal sealed class PlanWriter(TargetPlacement target)
             : instance.Declared.Colocations.FirstOrDefault(
                 link => link is { IsTogether: true, FollowerRole: not V1.Role.Promoted }) is { } link
                 ? $"{new Reason(ReasonKind.Follows, link.Leader.Name, Constraint: link.Source)}"
-            : instance.StickyOn.Has(node) ? Stays : IsBest;
+            : !instance.StickyOn.Has(node) ? IsBest
+            : instance.RunsOn(node) ? Stays : WasPlaced;
 
     /// <summary>
     /// Adds a notice only if the resource itself is blocked: not if it waits for another, nor for a spare instance.

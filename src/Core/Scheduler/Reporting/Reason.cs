@@ -62,7 +62,7 @@ internal enum ReasonKind
     NoNodeToPromote,
 
     // Of a placement.
-    OnlyNode, Follows, Stays, IsBest, NotPromoted, MovesTo, RoleMoves, ScoreIsHigher, BetterForOthers,
+    OnlyNode, Follows, Stays, WasPlaced, IsBest, NotPromoted, MovesTo, RoleMoves, ScoreIsHigher, BetterForOthers,
     MigratesElsewhere,
     MovedByOperator, RestartedByOperator, CloneHasNoPlace, NoSuchNode, WouldStop, WouldGoBack,
 
@@ -71,5 +71,5 @@ internal enum ReasonKind
     WaitsFor, Cycle, Held,
 
     // Of a part of a score.
-    LocationScore, Health, Stickiness, PromotionScore, PreferenceScore, ScoreOfOther,
+    LocationScore, Health, Stickiness, EarlierPlace, PromotionScore, PreferenceScore, ScoreOfOther,
 }

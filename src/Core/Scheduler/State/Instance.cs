@@ -161,6 +161,9 @@ internal sealed class Instance(Resource resource, string name, int number, int i
     /// <summary>Returns the report of a node in <see cref="RecordedOn"/>.</summary>
     public ResourceObservation On(int node) => _seen![node]!;
 
+    /// <summary>Returns whether it has started on a node, and has not failed there.</summary>
+    public bool RunsOn(int node) => HealthyOn.Has(node) && On(node).Pending != ActionKind.Start;
+
     /// <summary>Returns where an action of a kind is pending.</summary>
     public NodeSet Pending(ActionKind kind)
     {

@@ -72,6 +72,20 @@ internal static class Outcomes
     }
 
     [Scenario(2)]
+    public static void Why_OfAResourceThatHasNeverStarted_DoesNotSayThatItRuns(Script script)
+    {
+        var stage = new Stage(script).Fail(Microkernel.Driver.V1.ResourceAction.Start, "a", "n1");
+        stage.Then("Resource a = operations: [{ operation: start, onFail: Block }]; "
+            + "Location home = resource: a, node: n1, score: 1");
+
+        var plan = script.Ask(stage["n1"], core => core.Operations.GetPlan(new() { Explain = "a" }, Call));
+
+        var why = plan.Explanations.Single().ToString();
+        Expect(why.Contains("it was placed there before", StringComparison.Ordinal), why);
+        Expect(!why.Contains("it runs there", StringComparison.Ordinal), why);
+    }
+
+    [Scenario(2)]
     public static void Edit_OfADeletedObject_SaysThatItWasDeleted(Script script)
     {
         script.Settle();
