@@ -46,6 +46,18 @@ public sealed class FencingObstacleTests
         Assert.Equal("", FencingObstacle.Of(snapshot, "a"));
     }
 
+    [Theory]
+    [InlineData(true, "it was not asked", "")]
+    [InlineData(false, "the agent printed: is run only to fence", "fence device bmc fails its check")]
+    public void Node_WithAFailedCheck_IsJudgedByItsFieldAndNotByItsWords(bool onlyToFence, string reason, string why)
+    {
+        var check = new DeviceCheckRecord { OnlyToFence = onlyToFence, Reason = reason };
+
+        var snapshot = Declared.Write([Tables.DeviceChecks.Put("bmc", check), Tables.DeviceChecks.Put("left", check)]);
+
+        Assert.Equal(why, FencingObstacle.Of(snapshot, "a"));
+    }
+
     [Fact]
     public void Node_WithoutALevel_HasAnObstacle() =>
         Assert.Equal("it has no fence device", FencingObstacle.Of(Declared, "b"));

@@ -29,6 +29,7 @@ internal sealed class DeviceCheckRecorder(
             LastAnswer = result.Works ? now : before?.LastAnswer,
             Reason = result.Works ? "" : result.Reason.Length > 0 ? result.Reason : "it does not answer",
             Took = result.Took,
+            OnlyToFence = result.Answer == CheckFenceStepResponse.Types.Answer.OnlyToFence,
         };
         var worked = before is not { Reason.Length: > 0 };
         if (await leader.CommitAndWaitAsync(new Transaction().Put(Tables.DeviceChecks, device, record), ct) is null

@@ -14,7 +14,7 @@ internal sealed class DeviceProbe(
 {
     public static AskDeviceResponse GaveWay => new() { Reason = "it may be needed to fence a node" };
 
-    /// <summary>Released drivers and leaders have no field for this.</summary>
+    /// <summary>For the records of 0.4.0, which have no field for this.</summary>
     public static bool SaysOnlyToFence(string reason) =>
         reason.Contains("is run only to fence", StringComparison.Ordinal);
 
@@ -87,7 +87,7 @@ internal sealed class DeviceProbe(
         // A refusal without an exit code is the driver's own.
         { Verdict: FenceVerdict.Refused, ExitCode: 0 } => new()
         {
-            Answer = said.OnlyToFence || SaysOnlyToFence(said.Reason) ? Answer.OnlyToFence : Answer.NoStatus,
+            Answer = said.OnlyToFence ? Answer.OnlyToFence : Answer.NoStatus,
             Reason = said.Reason,
         },
         _ => new() { Answer = Answer.Failed, Reason = said.Reason, FailedLogins = 1 },

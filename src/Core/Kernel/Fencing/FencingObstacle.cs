@@ -22,6 +22,6 @@ internal static class FencingObstacle
     private static IEnumerable<string> FailedChecks(ClusterSnapshot snapshot, FencingLevelSpec level) =>
         from step in level.Devices
         where snapshot.DeviceChecks.GetValueOrDefault(step.Device) is { Reason.Length: > 0 } check
-            && !DeviceProbe.SaysOnlyToFence(check.Reason)
+            && !(check.HasOnlyToFence ? check.OnlyToFence : DeviceProbe.SaysOnlyToFence(check.Reason))
         select $"fence device {step.Device} fails its check";
 }

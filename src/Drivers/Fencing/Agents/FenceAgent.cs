@@ -61,7 +61,7 @@ internal sealed class FenceAgent(
     /// <summary>Says why a question is not put to the agent; null when it is.</summary>
     private string? Refusal(FenceAction action, FenceTraits traits) => action switch
     {
-        // Released cores search for the words "is run only to fence".
+        // The cores of 0.4.0 search for the words "is run only to fence".
         not (FenceAction.Off or FenceAction.Reboot) when !traits.KnowsActions =>
             $"{name} is run only to fence: it may ignore the action and switch a node off whenever it runs. Make it print"
             + $" its description for action=metadata ({traits.Undescribed})",
