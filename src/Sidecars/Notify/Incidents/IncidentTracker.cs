@@ -117,7 +117,7 @@ internal sealed class IncidentTracker
             topic.Touched = Now;
             incident.HasEvent |= !isRepeated;
             // A problem that waited in it may have been about something else.
-            if (incident is { Phase: Phase.Unspecified, Facts.Causes.Count: 0 })
+            if (incident is { Phase: Phase.Unspecified, Facts.Causes.Count: 0 } || happened.Time < incident.Facts.Began)
             {
                 incident.Facts.Began = happened.Time;
             }
@@ -190,6 +190,11 @@ internal sealed class IncidentTracker
 
     private void Decide(Incident incident)
     {
+        if (incident.Recovered is null && Losses.AreAllFenced(incident) && !IsRecovering && Outages.IsAllUp(_status))
+        {
+            incident.Recovered = Now;
+        }
+
         // The first Alert hears of what is open.
         if (incident is { Unsent: true, Phase: Phase.Open } && _receivers.Count > 0)
         {

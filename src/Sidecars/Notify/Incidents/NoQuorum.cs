@@ -56,9 +56,15 @@ internal static class NoQuorum
         {
             incident.DueSince = null;
             // The cluster may have begun to take the same loss for news.
-            foreach (var other in cluster.Incidents.Where(other => other.Phase == Phase.Unspecified && other.HasLoss)
-                .ToList())
+            foreach (var other in cluster.Incidents.Where(other => other.Phase == Phase.Unspecified && other.HasLoss
+                && !Losses.IsRecoveredBy(other, incident.Lost ?? incident.Facts.Began)).ToList())
             {
+                if (incident.Lost is not null && other.Lost is not null && other.Lost < incident.Lost)
+                {
+                    Losses.DateOutages(other);
+                    incident.Facts.Began = other.Facts.Began;
+                }
+
                 incident.Facts.Causes.Add(
                     other.Facts.Causes.Take(IncidentTracker.CausesMax - incident.Facts.Causes.Count));
                 incident.Facts.Outages.Add(other.Facts.Outages);

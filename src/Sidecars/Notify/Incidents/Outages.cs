@@ -20,13 +20,8 @@ internal static class Outages
         incident.Settled &= cause.Code != "NodeLost";
         switch (cause.Code)
         {
-            case "NodeSilent" when !incident.HasLoss
-                && long.TryParse(cause.Facts.GetValueOrDefault("silence_ms"), out var silence):
-                (incident.HasLoss, incident.Lost) =
-                    (true, cause.Time - TimeSpan.FromMilliseconds(silence).ToDuration());
-                break;
-            case "NodeLost" or "FencingStarted" or "QuorumLost" when !incident.HasLoss:
-                (incident.HasLoss, incident.Lost) = (true, cause.Time);
+            case "NodeSilent" or "NodeLost" or "FencingStarted" or "QuorumLost":
+                Losses.Take(incident, LostAt(cause));
                 break;
             case HostRestarts.Code:
                 incident.HasLoss = true;
@@ -61,12 +56,13 @@ internal static class Outages
         {
             var last = incident.Facts.Outages.LastOrDefault(outage => outage.Resource == resource.Name);
             var isConsequence = isService && IsAcute(incident) && !IsNewer(resource, incident)
-                && (incident.HasLoss || incident.Facts.Outages.Count > 0);
+                && (incident.HasLoss || incident.Facts.Outages.Count > 0)
+                && !Losses.IsSuperseded(state, incident, happened.Time);
             if (ends)
             {
                 if (last is null && isConsequence && incident.HasLoss)
                 {
-                    last = Begin(incident, resource.Name, null);
+                    last = Begin(incident, resource.Name, EarlierLoss(incident, happened.Time));
                 }
                 else if (last is null && isConsequence && state.Interrupted.TryGetValue(resource.Name, out var stopped))
                 {
@@ -157,6 +153,22 @@ internal static class Outages
         return status.Resources.Where(IsDown).Select(resource => resource.Name).Except(incident.ReportedDown)
             .Any(name => topics.Contains(Topics.OfResource(name)));
     }
+
+    /// <summary>Whether the nodes and resources are as they should be, apart from nodes that are off.</summary>
+    public static bool IsAllUp(GetStatusResponse status) => status.Quorate && !status.Resources.Any(IsDown)
+        && status.Nodes.All(node => node.State is not (NodeState.Unclean or NodeState.Unknown));
+
+    private static Timestamp LostAt(Event cause) =>
+        long.TryParse(cause.Facts.GetValueOrDefault("silence_ms"), out var silence)
+            ? cause.Time - TimeSpan.FromMilliseconds(silence).ToDuration()
+            : cause.Time;
+
+    /// <summary>The events of a failover arrive late if the quorum was lost just after it.</summary>
+    private static Timestamp? EarlierLoss(Incident incident, Timestamp started) =>
+        incident.Lost is not null && started < incident.Lost
+            ? incident.Facts.Causes.Where(cause => cause.Code is "NodeSilent" or "NodeLost" && cause.Time <= started)
+                .Min(LostAt)
+            : null;
 
     /// <summary>What is unknown counts as down, unless it was running when it was last seen.</summary>
     private static bool IsDown(ResourceStatus resource) => resource.EffectiveAvailability() switch
