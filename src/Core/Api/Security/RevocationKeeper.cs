@@ -12,9 +12,11 @@ namespace Microkernel.Api.Security;
 
 /// <summary>
 /// Remembers revoked certificates and deleted tokens outside of the log, and revokes them again in a restored store.
+/// A session that has ended without a quorum outlasts a restart of the core in the same way.
 /// </summary>
 internal sealed class RevocationKeeper(
-    CoreOptions options, IQuorum quorum, StateWriter writer, KernelContext kernel, TimeProvider time) : Controller
+    CoreOptions options, IQuorum quorum, StateWriter writer, Sessions sessions, KernelContext kernel, TimeProvider time)
+    : Controller
 {
     private readonly string _file = Path.Combine(options.DataDirectory, DataNames.Revocations);
     private Rows<string, TokenRecord> _tokens = Rows<string, TokenRecord>.Empty;
@@ -22,11 +24,20 @@ internal sealed class RevocationKeeper(
 
     public override TimeSpan RetryInterval => TimeSpan.FromSeconds(2);
 
-    public override void Watch(Triggers on) => on.Quorum().Change(now => (now.Revoked, now.Tokens, now.History));
+    public override void Watch(Triggers on)
+    {
+        on.Quorum().Change(now => (now.Revoked, now.Tokens, now.History));
+        sessions.Ended.Added += Wake;
+    }
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        _kept ??= await kernel.OffloadAsync(Read);
+        if (_kept is null)
+        {
+            _kept = await kernel.OffloadAsync(Read);
+            sessions.Ended.Add(_kept.Tokens);
+        }
+
         var next = With(_kept, snapshot);
         if (!next.Equals(_kept) && options.DataDirectory.Length > 0)
         {
@@ -52,7 +63,8 @@ internal sealed class RevocationKeeper(
         var now = time.GetUtcNow().ToTimestamp();
         var certificates = kept.Certificates.UnionBy(snapshot.Revoked, pair => pair.Key);
         var tokens = _tokens.Where(pair => !snapshot.Tokens.ContainsKey(pair.Key))
-            .Select(pair => KeyValuePair.Create(pair.Key, pair.Value.NotAfter)).UnionBy(kept.Tokens, pair => pair.Key);
+            .Select(pair => KeyValuePair.Create(pair.Key, pair.Value.NotAfter))
+            .Concat(sessions.Ended.All).UnionBy(kept.Tokens, pair => pair.Key);
         return new KeptRevocations
         {
             Certificates = { certificates.Where(pair => pair.Value.NotAfter > now).ToDictionary() },

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Etcdserverpb;
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Runtime;
@@ -12,7 +13,7 @@ namespace Microkernel.Api.Security;
 /// <summary>
 /// Keeps the tokens of people who have signed in. They are in the store like all tokens. Without a quorum this node
 /// holds those that it opens in memory, shares them with the nodes that it reaches, and stores them when the quorum is
-/// back.
+/// back. It treats the end of a session likewise.
 /// </summary>
 internal sealed class Sessions(
     ClusterTracker tracker, StateWriter writer, IQuorum quorum, MemberDirectory members, INodeClients nodes,
@@ -34,25 +35,16 @@ internal sealed class Sessions(
     private readonly ConcurrentDictionary<string, (IDictionary<string, TokenRecord> Sessions, long Received)> _copies =
         new();
 
-    /// <summary>Finds a token of any kind by its number; null when there is none.</summary>
-    public TokenRecord? FindToken(string id)
+    public EndedSessions Ended { get; } = new();
+
+    public override void Watch(Triggers on)
     {
-        // Memory first: a session leaves it only after the snapshot has it.
-        if (_unstored.TryGetValue(id, out var record))
-        {
-            return record;
-        }
-
-        foreach (var (_, copies) in _copies)
-        {
-            if (copies.Sessions.TryGetValue(id, out record))
-            {
-                return record;
-            }
-        }
-
-        return tracker.Current.Tokens.GetValueOrDefault(id);
+        on.Change(now => now.Tokens);
+        Ended.Added += Wake;
     }
+
+    /// <summary>Finds a token of any kind by its number; null when there is none.</summary>
+    public TokenRecord? FindToken(string id) => Ended.Contains(id) ? null : FindRecord(id);
 
     /// <summary>Makes a session good on every node that this one reaches.</summary>
     /// <exception cref="RpcException">There are too many.</exception>
@@ -80,32 +72,27 @@ internal sealed class Sessions(
     }
 
     /// <summary>Ends a session; other tokens stay.</summary>
-    /// <exception cref="RpcException">It takes a quorum, and there is none.</exception>
+    /// <exception cref="RpcException">UNAVAILABLE: nodes that are out of reach accept it a while longer.</exception>
     public async Task EndAsync(string id, CancellationToken ct)
     {
-        if (_unstored.TryRemove(id, out _))
-        {
-            await ShareAsync(ct);
-        }
-
-        if (FindToken(id) is not { IsSession: true })
+        if (FindToken(id) is not { IsSession: true } session)
         {
             return;
         }
 
-        if (!quorum.HasQuorum)
+        Ended.Add([new(id, session.NotAfter)]);
+        var wasOwn = _unstored.TryRemove(id, out _);
+        var isStored = tracker.Current.Tokens.ContainsKey(id);
+        if (isStored && quorum.HasQuorum && await TryCommitAsync([ApiTables.Tokens.Delete(id)], ct))
         {
-            throw CallErrors.Unavailable("the session stays good");
+            return;
         }
 
-        await writer.CommitAndWaitAsync(new Transaction().Delete(ApiTables.Tokens, id), ct);
-
-        foreach (var (node, copies) in _copies)
+        await ShareAsync(ct);
+        if (isStored || !(wasOwn || quorum.HasQuorum))
         {
-            if (copies.Sessions.ContainsKey(id))
-            {
-                _copies.TryRemove(node, out _);
-            }
+            throw CallErrors.Unavailable(
+                $"the session has ended on the nodes that {self.Node} reaches, and ends on all when there is a quorum");
         }
     }
 
@@ -122,6 +109,14 @@ internal sealed class Sessions(
     /// <summary>Drops what is over, and stores or shares what is not in the store.</summary>
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
+        Ended.ForgetExpired(time.GetUtcNow());
+        var deletions = EndedButRecorded().Keys.Where(tracker.Current.Tokens.ContainsKey)
+            .Select(ApiTables.Tokens.Delete).Take(Transaction.BatchMax).ToList();
+        if (deletions.Count > 0 && quorum.HasQuorum)
+        {
+            await TryCommitAsync(deletions, ct);
+        }
+
         foreach (var (node, copies) in _copies)
         {
             if (copies.Sessions.Keys.All(tracker.Current.Tokens.ContainsKey) ||
@@ -134,18 +129,41 @@ internal sealed class Sessions(
         foreach (var (id, session) in _unstored)
         {
             if (session.NotAfter.ToDateTimeOffset() <= time.GetUtcNow() || tracker.Current.Tokens.ContainsKey(id) ||
-                quorum.HasQuorum && await TryStoreAsync(id, session, ct))
+                Ended.Contains(id) || quorum.HasQuorum && await TryStoreAsync(id, session, ct))
             {
                 _unstored.TryRemove(id, out _);
             }
         }
 
-        if (!_unstored.IsEmpty)
+        var hasNews = !_unstored.IsEmpty || EndedButRecorded().Count > 0;
+        if (hasNews)
         {
             await ShareAsync(ct);
         }
-        return _unstored.IsEmpty && _copies.IsEmpty ? null : Interval;
+        return hasNews || !_copies.IsEmpty ? Interval : null;
     }
+
+    private TokenRecord? FindRecord(string id)
+    {
+        // Memory first: a session leaves it only after the snapshot has it.
+        if (_unstored.TryGetValue(id, out var record))
+        {
+            return record;
+        }
+
+        foreach (var (_, copies) in _copies)
+        {
+            if (copies.Sessions.TryGetValue(id, out record))
+            {
+                return record;
+            }
+        }
+
+        return tracker.Current.Tokens.GetValueOrDefault(id);
+    }
+
+    private Dictionary<string, Timestamp> EndedButRecorded() =>
+        Ended.All.Where(ended => FindRecord(ended.Key) is { IsSession: true }).ToDictionary();
 
     /// <summary>The oldest sessions of the same person, which make room for one more.</summary>
     private static List<string> Surplus(IEnumerable<KeyValuePair<string, TokenRecord>> tokens, TokenRecord session) =>
@@ -155,16 +173,21 @@ internal sealed class Sessions(
             .OrderByDescending(other => other.Value.NotAfter).Skip(PerNameMax - 1).Select(other => other.Key),
     ];
 
-    private async Task<bool> TryStoreAsync(string id, TokenRecord session, CancellationToken ct)
+    private Task<bool> TryStoreAsync(string id, TokenRecord session, CancellationToken ct)
     {
-        using var timeout = new CancellationTokenSource(CallTimeout, time);
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         RequestOp[] changes =
         [
             ApiTables.Tokens.Put(id, session),
             .. Surplus(tracker.Current.Tokens.Remove(id), session)
                 .Select(oldest => ApiTables.Tokens.Delete(oldest)),
         ];
+        return TryCommitAsync(changes, ct);
+    }
+
+    private async Task<bool> TryCommitAsync(IReadOnlyList<RequestOp> changes, CancellationToken ct)
+    {
+        using var timeout = new CancellationTokenSource(CallTimeout, time);
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(ct, timeout.Token);
         try
         {
             return await writer.CommitAndWaitAsync(new Transaction(changes), limit.Token) is not null;
@@ -177,7 +200,7 @@ internal sealed class Sessions(
 
     private Task ShareAsync(CancellationToken ct)
     {
-        var request = new PutSessionsRequest { Sessions = { _unstored } };
+        var request = new PutSessionsRequest { Sessions = { _unstored }, Ended = { EndedButRecorded() } };
         return Task.WhenAll(members.All.Where(member => member.Name != self.Node).Select(async member =>
         {
             try

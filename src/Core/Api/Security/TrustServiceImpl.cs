@@ -35,6 +35,7 @@ internal sealed class TrustServiceImpl(
     public override Task<PutSessionsResponse> PutSessions(PutSessionsRequest request, ServerCallContext context)
     {
         sessions.TakeCopies(Caller.Of(context).Name, request.Sessions);
+        sessions.Ended.Add(request.Ended);
         return Task.FromResult(new PutSessionsResponse());
     }
 

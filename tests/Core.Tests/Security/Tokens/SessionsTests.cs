@@ -47,7 +47,7 @@ public sealed class SessionsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task End_WithoutQuorum_EndsAnUnstoredSession_AndSaysThatAStoredOneStays()
+    public async Task End_WithoutQuorum_EndsAnUnstoredSession_AndSaysThatAStoredOneMayLastElsewhere()
     {
         await _sessions.OpenAsync("stored", Session(), Cancellation);
         _quorum.HasQuorum = false;
@@ -58,6 +58,35 @@ public sealed class SessionsTests : IAsyncLifetime
 
         Assert.Null(_sessions.FindToken("unstored"));
         Assert.Equal(StatusCode.Unavailable, refusal.StatusCode);
+    }
+
+    [Fact]
+    public async Task Session_SignedOutWithoutQuorum_IsRefusedAtOnce_AndDeletedWhenTheQuorumIsBack()
+    {
+        await _sessions.OpenAsync("1", Session(), Cancellation);
+        _quorum.HasQuorum = false;
+
+        await Assert.ThrowsAsync<RpcException>(() => _sessions.EndAsync("1", Cancellation));
+        Assert.Null(_sessions.FindToken("1"));
+
+        _quorum.HasQuorum = true;
+        await _sessions.ReconcileAsync(_state.Tracker.Current, Cancellation);
+        Assert.Empty(_state.Tracker.Current.Tokens);
+    }
+
+    [Fact]
+    public async Task Copy_SignedOutHere_IsDeletedWhenItsOwnNodeStoresIt()
+    {
+        _quorum.HasQuorum = false;
+        _sessions.TakeCopies("b", new Dictionary<string, TokenRecord> { ["1"] = Session() });
+        await Assert.ThrowsAsync<RpcException>(() => _sessions.EndAsync("1", Cancellation));
+
+        _quorum.HasQuorum = true;
+        await _state.WriteAsync(ApiTables.Tokens.Put("1", Session()));
+        Assert.Null(_sessions.FindToken("1"));
+
+        await _sessions.ReconcileAsync(_state.Tracker.Current, Cancellation);
+        Assert.Empty(_state.Tracker.Current.Tokens);
     }
 
     [Fact]
