@@ -29,6 +29,7 @@ internal sealed partial class TrustReloader(
     private readonly MemberCertificateFile _kept = new(options.Pki.MemberCertificates);
     private FrozenSet<string> _revoked = FrozenSet<string>.Empty;
     private DateTime _filesRead = DateTime.MinValue;
+    private bool _hasRecordedFounding;
 
     public override void Watch(Triggers on) =>
         on.Quorum().Change(now => (now.Authority, now.Revoked, now.Trust, now.HeartbeatKey, now.Objects));
@@ -57,7 +58,25 @@ internal sealed partial class TrustReloader(
         {
             await WriteAsync(ct);
             _kept.Keep(MemberCertificates(tracker.Current));
+            await RecordFoundingAsync(ct);
         }
+    }
+
+    private async Task RecordFoundingAsync(CancellationToken ct)
+    {
+        if (_hasRecordedFounding || tracker.Current.Authority is null)
+        {
+            return;
+        }
+
+        var records = FoundingCertificates
+            .Records(tracker.Current, options.Pki, authority.Authorities, time.GetUtcNow()).ToList();
+        if (records.Count > 0)
+        {
+            await writer.CommitAsync(new Transaction(records), ct);
+        }
+
+        _hasRecordedFounding = true;
     }
 
     /// <summary>An operator's PKI renews by replacing the files.</summary>

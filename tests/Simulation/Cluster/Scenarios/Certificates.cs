@@ -13,6 +13,17 @@ internal static class Certificates
     private const string Outdated = "MK-CERTIFICATE";
 
     [Scenario(3, Hazards.Certificates)]
+    public static void List_OfANewCluster_HasTheCertificatesOfItsFounders(Script script)
+    {
+        script.Rest();
+
+        var listed = script.Leader.Core!.Get<CertificateIssuer>().List().Certificates.Select(one => one.Serial);
+
+        Expect(listed.ToHashSet().SetEquals(
+            script.World.Hosts.Select(host => host.Core!.Tls!.Certificate!.SerialNumber)));
+    }
+
+    [Scenario(3, Hazards.Certificates)]
     public static void ThreeHosts_OffFor100Days_FormAgainAndRenew(Script script) => OffFor100Days(script);
 
     [Scenario(2, Hazards.Certificates)]

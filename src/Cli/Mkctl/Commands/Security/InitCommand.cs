@@ -163,6 +163,10 @@ internal sealed class InitCommand : ClusterCommand
 
         var admin = new PkiDirectory(output);
         bootstrap.WritePerson(admin.AdminCertificate, admin.AdminKey, Role.Admin, "admin");
+        // With the authority, the first node takes this certificate into the cluster's list.
+        File.AppendAllText(
+            new PkiDirectory(Path.Combine(directories[0], "pki")).FoundingAuthority,
+            File.ReadAllText(admin.AdminCertificate));
         PemFiles.WritePublic(admin.Authorities, bootstrap.AuthorityPem);
         var rings = InitialRings.Of([.. members.Select(Read)]);
         var ringFile = rings.Count > 0 ? Path.Combine(output, "rings.yaml") : string.Empty;
