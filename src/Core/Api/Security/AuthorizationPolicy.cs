@@ -13,29 +13,28 @@ internal static class AuthorizationPolicy
     private const Role Administer = Role.Admin;
     private const Role Nodes = Role.Node;
     private const Role OwnKeys = Role.Admin | Role.Driver;
-    private const Role Named = Role.Viewer | Role.ResourceOperator | Role.Operator | Role.Admin | Role.Driver
-        | Role.Node;
+    private const Role Named = Role.Viewer | Scoped | Role.Operator | Role.Admin | Role.Driver | Role.Node;
 
-    // What restart, disable and enable call. ResourceScope looks at each request that changes something.
-    private const Role Scoped = Role.ResourceOperator;
+    // ResourceScope looks at each request that changes something, and ScopedHistory at each record of the past.
+    private const Role Scoped = ResourceScope.Roles;
 
     private static readonly FrozenDictionary<string, MethodRule> Rules = new MethodRule[]
     {
         new("/microkernel.v1.ClusterService/GetStatus", View | Scoped),
-        new("/microkernel.v1.ClusterService/WatchStatus", View),
-        new("/microkernel.v1.EventService/ListEvents", View),
-        new("/microkernel.v1.IncidentService/ListIncidents", View),
-        new("/microkernel.v1.HistoryService/ListHistory", View),
-        new("/microkernel.v1.HistoryService/ListJournals", View),
+        new("/microkernel.v1.ClusterService/WatchStatus", View | Scoped),
+        new("/microkernel.v1.EventService/ListEvents", View | Scoped),
+        new("/microkernel.v1.IncidentService/ListIncidents", View | Scoped),
+        new("/microkernel.v1.HistoryService/ListHistory", View | Scoped),
+        new("/microkernel.v1.HistoryService/ListJournals", View | Scoped),
         new("/microkernel.v1.ObjectService/Get", View | Scoped),
         new("/microkernel.v1.ObjectService/List", View | Scoped),
-        new("/microkernel.v1.ObjectService/Watch", View),
-        new("/microkernel.v1.ObjectService/Apply", Administer | Scoped, Changes: true),
+        new("/microkernel.v1.ObjectService/Watch", View | Scoped),
+        new("/microkernel.v1.ObjectService/Apply", Administer | Role.ResourceOperator, Changes: true),
         new("/microkernel.v1.ObjectService/Delete", Administer, Changes: true),
         new("/microkernel.v1.ObjectService/Rename", Administer, Changes: true),
         new("/microkernel.v1.ObjectService/ReadManifests", Administer),
         new("/microkernel.v1.RecipeService/Expand", Administer),
-        new("/microkernel.v1.GuestService/ListGuests", View),
+        new("/microkernel.v1.GuestService/ListGuests", View | Scoped),
         new("/microkernel.v1.GuestService/PowerOffGuest", Administer | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/ResetGuest", Operate | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/DescribeGuestHost", Administer | Nodes),
@@ -59,9 +58,9 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.OperationService/Cleanup", Operate, Changes: true),
         new("/microkernel.v1.OperationService/Refresh", Operate, Changes: true),
         // They start programs by their path, as the core's own user. A node hands them on to the one that is meant.
-        new("/microkernel.v1.NodeDriverService/GetDriver", View | Nodes),
-        new("/microkernel.v1.NodeDriverService/GetAgent", View | Nodes),
-        new("/microkernel.v1.NodeDriverService/GetHostLoad", View | Nodes),
+        new("/microkernel.v1.NodeDriverService/GetDriver", View | Scoped | Nodes),
+        new("/microkernel.v1.NodeDriverService/GetAgent", View | Scoped | Nodes),
+        new("/microkernel.v1.NodeDriverService/GetHostLoad", View | Scoped | Nodes),
         new("/microkernel.v1.NodeDriverService/SwapDriver", Administer | Nodes, Changes: true),
         new("/microkernel.v1.NodeDriverService/UpgradeCore", Administer | Nodes, Changes: true),
         new("/microkernel.v1.NodeDriverService/InstructResource", Operate | Nodes, Changes: true),
@@ -105,7 +104,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.IdentityService/CreateToken", Administer, Changes: true),
         new("/microkernel.v1.IdentityService/ListTokens", Administer),
         new("/microkernel.v1.IdentityService/DeleteToken", Administer, Changes: true),
-        new("/microkernel.v1.IdentityService/SignOut", Role.Viewer | Operate, Changes: true),
+        new("/microkernel.v1.IdentityService/SignOut", Role.Viewer | Scoped | Operate, Changes: true),
         new("/microkernel.v1.IdentityService/IssueCertificate", Administer, Changes: true),
         new("/microkernel.v1.IdentityService/RenewCertificate", Named, Changes: true),
         new("/microkernel.v1.IdentityService/ListCertificates", Administer),

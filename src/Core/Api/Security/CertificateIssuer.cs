@@ -25,7 +25,8 @@ internal sealed class CertificateIssuer(
         if (role is Role.None or Role.Node)
         {
             throw CallErrors.Invalid(
-                "role", request.Role, "viewer, resource-operator, operator, admin or driver; nodes join by a token");
+                "role", request.Role,
+                "viewer, resource-restarter, resource-operator, operator, admin or driver; nodes join by a token");
         }
 
         ResourceScope.CheckSelector(role, request.Selector);

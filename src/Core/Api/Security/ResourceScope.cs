@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Api.Audit;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Security.Identities;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
 using Role = Microkernel.Security.Identities.Role;
@@ -9,14 +10,19 @@ using Role = Microkernel.Security.Identities.Role;
 namespace Microkernel.Api.Security;
 
 /// <summary>
-/// What a resource-operator may do: restart, disable and enable the resources and groups that have certain labels.
+/// The resources and groups that have certain labels. A resource-operator may restart, disable and enable them, and a
+/// resource-restarter may restart them.
 /// </summary>
 /// <param name="name">The caller.</param>
 /// <param name="selector">The labels; none are on record for a certificate of the operator's own PKI, which may then
 /// change nothing.</param>
 /// <param name="declared">All objects.</param>
-internal sealed class ResourceScope(string name, string selector, IEnumerable<Object> declared)
+/// <param name="role">The caller's role.</param>
+internal sealed class ResourceScope(
+    string name, string selector, IEnumerable<Object> declared, Role role = Role.ResourceOperator)
 {
+    public const Role Roles = Role.ResourceOperator | Role.ResourceRestarter;
+
     private const int SelectorMax = 1000;
 
     private readonly LabelSelector? _selector = LabelSelector.Parse(selector);
@@ -24,10 +30,19 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
         .Where(item => item.Resource is not null || item.Group is not null)
         .DistinctBy(item => item.Name()).ToDictionary(item => item.Name());
 
+    /// <summary>Those that have the labels, by themselves or by their group.</summary>
+    private HashSet<string> Own => field ??=
+    [
+        .. from item in _resources.Values
+           where _selector?.Matches(item) == true
+           from own in (item.Group?.Members ?? []).Append(item.Name())
+           select own,
+    ];
+
     /// <summary>Returns the scope of a caller; null for the roles that have none.</summary>
     public static ResourceScope? Of(Caller caller, ClusterSnapshot snapshot) =>
-        caller.Role == Role.ResourceOperator
-            ? new(caller.Name, SelectorOf(caller, snapshot), snapshot.Objects.Values)
+        IsScoped(caller.Role)
+            ? new(caller.Name, SelectorOf(caller, snapshot), snapshot.Objects.Values, caller.Role)
             : null;
 
     /// <summary>Returns the labels that a caller's token or certificate was issued for.</summary>
@@ -38,12 +53,13 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
     /// <exception cref="RpcException">The role needs some and has none, or the other way round.</exception>
     public static void CheckSelector(Role role, string selector)
     {
-        if (role != Role.ResourceOperator && selector.Length > 0)
+        if (!IsScoped(role) && selector.Length > 0)
         {
-            throw CallErrors.Invalid("selector", selector, "none: labels limit only the role resource-operator");
+            throw CallErrors.Invalid(
+                "selector", selector, "none: labels limit only the roles resource-operator and resource-restarter");
         }
 
-        if (role == Role.ResourceOperator
+        if (IsScoped(role)
             && (selector.Length > SelectorMax || LabelSelector.Parse(selector) is not { NeedsLabel: true }))
         {
             throw CallErrors.Invalid(
@@ -52,11 +68,13 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
         }
     }
 
+    /// <summary>Whether a resource, one of its instances or a group is among them.</summary>
+    public bool Has(string resource) => Own.Contains(InstanceNames.ResourceOf(resource));
+
     /// <summary>Returns a resource or group that has the labels, by itself or by its group.</summary>
     /// <exception cref="RpcException">There is none of that name.</exception>
     public Object Require(string resource) =>
-        _selector is not null && _resources.GetValueOrDefault(resource) is { } found && (_selector.Matches(found) ||
-            _resources.Values.Any(group => group.Group?.Members.Contains(resource) == true && _selector.Matches(group)))
+        Own.Contains(resource) && _resources.GetValueOrDefault(resource) is { } found
             ? found
             : throw Denied(_selector is null ? "no labels are on record for this certificate"
                 : $"{resource} is no resource or group with {_selector}");
@@ -89,6 +107,8 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
         }
     }
 
+    private static bool IsScoped(Role role) => role is Role.ResourceOperator or Role.ResourceRestarter;
+
     // Unpromoted and Promoted stay: they are an administrator's word on the role, which a disable and an enable would
     // take away.
     private static Object Switchless(Object item)
@@ -113,5 +133,5 @@ internal sealed class ResourceScope(string name, string selector, IEnumerable<Ob
     }
 
     private RpcException Denied(string why) =>
-        CallErrors.Denied($"{name} is resource-operator: {why}");
+        CallErrors.Denied($"{name} is {role.Text()}: {why}");
 }

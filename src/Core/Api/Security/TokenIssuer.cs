@@ -43,7 +43,8 @@ internal sealed class TokenIssuer(
         var isBoot = request.Role == Boot;
         if (role is Role.None or Role.Driver && !isBoot)
         {
-            throw CallErrors.Invalid("role", request.Role, "node, boot, viewer, resource-operator, operator or admin");
+            throw CallErrors.Invalid(
+                "role", request.Role, "node, boot, viewer, resource-restarter, resource-operator, operator or admin");
         }
 
         ResourceScope.CheckSelector(role, request.Selector);

@@ -1,7 +1,9 @@
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
+using Microkernel.Api.Security;
 using Microkernel.Kernel.State;
 using Microkernel.Store;
 using Microkernel.V1;
@@ -9,7 +11,7 @@ using Microkernel.V1;
 namespace Microkernel.Api.Services;
 
 /// <summary>Serves events from the store.</summary>
-internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.EventServiceBase
+internal sealed class EventServiceImpl(IKeyValueStore store, ClusterTracker tracker) : EventService.EventServiceBase
 {
     private static readonly ByteString Begin = Tables.Events.Begin;
     private static readonly ByteString End = KeyPrefix.EndOf(Begin);
@@ -19,7 +21,7 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
     {
         var ct = context.CancellationToken;
         var kept = await store.RangeAsync(new RangeRequest { Key = Begin, RangeEnd = End, Serializable = true }, ct);
-        var matching = EventSequences.Read(kept.Kvs).Where(Wanted).ToList();
+        var matching = Shown(kept.Kvs).ToList();
         foreach (var happened in request.Limit == 0 ? matching : matching.TakeLast((int)request.Limit))
         {
             await responseStream.SendAsync(new ListEventsResponse { Event = happened }, ct);
@@ -36,7 +38,7 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
             await foreach (var response in store.WatchAsync(watch, ct))
             {
                 var added = response.Events.Where(change => change.Type == Mvccpb.Event.Types.EventType.Put);
-                foreach (var happened in EventSequences.Read(added.Select(change => change.Kv)).Where(Wanted))
+                foreach (var happened in Shown(added.Select(change => change.Kv)))
                 {
                     await responseStream.SendAsync(new ListEventsResponse { Event = happened }, ct);
                 }
@@ -45,6 +47,13 @@ internal sealed class EventServiceImpl(IKeyValueStore store) : EventService.Even
         catch (OperationCanceledException) when (ct.IsCancellationRequested)
         {
             // The caller ended the stream.
+        }
+
+        // Labels may change while a stream is open.
+        IEnumerable<Event> Shown(IEnumerable<Mvccpb.KeyValue> stored)
+        {
+            var scope = ResourceScope.Of(Caller.Of(context), tracker.Current);
+            return EventSequences.Read(stored).Where(happened => Wanted(happened) && scope?.Shows(happened) != false);
         }
 
         bool Wanted(Event happened) => happened.Sequence > EventSequences.OfCursor(request.After) &&

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.History;
+using Microkernel.Api.Security;
 using Microkernel.Kernel.State;
 using Microkernel.Model.History;
 using Microkernel.V1;
@@ -9,7 +10,7 @@ using Microkernel.V1;
 namespace Microkernel.Api.Services;
 
 /// <summary>Serves the history from the journals of all nodes.</summary>
-internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory members)
+internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory members, ClusterTracker tracker)
     : HistoryService.HistoryServiceBase
 {
     public override Task<ListJournalsResponse> ListJournals(ListJournalsRequest request, ServerCallContext context) =>
@@ -21,16 +22,19 @@ internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory
         Check(request);
         var ct = context.CancellationToken;
         var readsAll = Caller.Of(context).ReadsAll;
+        var scope = ResourceScope.Of(Caller.Of(context), tracker.Current);
+        // The limit counts what the caller may read, which the journals do not know.
+        var question = scope is null ? request : new(request) { Limit = 0 };
         if (request.OwnJournal)
         {
-            await foreach (var record in sources.ReadOwnAsync(request, ct))
+            await foreach (var record in Shown(sources.ReadOwnAsync(question, ct)))
             {
                 await WriteAsync(new ListHistoryResponse { Record = record });
             }
 
             return;
         }
-        var journals = sources.All(request, ct);
+        var journals = sources.All(question, ct).Select(one => one with { Records = Shown(one.Records) }).ToList();
         var missing = new List<ListHistoryResponse>();
         await foreach (var answer in HistoryMerge.ReadAsync(journals, request.NewestFirst, request.Limit, ct))
         {
@@ -53,6 +57,11 @@ internal sealed class HistoryServiceImpl(HistorySources sources, MemberDirectory
         {
             await WriteAsync(answer);
         }
+
+        IAsyncEnumerable<HistoryRecord> Shown(IAsyncEnumerable<HistoryRecord> records) => scope is null
+            ? records
+            : records.Where(record => scope.Shows(record))
+                .TakeWhile((_, index) => request.Limit == 0 || index < request.Limit);
 
         Task WriteAsync(ListHistoryResponse answer)
         {

@@ -35,23 +35,29 @@ public enum Role
     Node = 16,
 
     /// <summary>
-    /// Sees the configuration and the status. It can use <c>Restart</c> and <c>Apply</c> only on resources with its
-    /// labels, and can change only <c>targetRole</c>.
+    /// Sees the configuration and the status, and the events, history and incidents of the resources with its labels.
+    /// It can use <c>Restart</c> and <c>Apply</c> only on those, and can change only <c>targetRole</c>.
     /// </summary>
     ResourceOperator = 32,
+
+    /// <summary>Like a resource-operator, but it can only restart.</summary>
+    ResourceRestarter = 64,
 }
 
 /// <summary>Names of roles, as certificates and commands have them.</summary>
 public static class RoleNames
 {
     /// <summary>Gets the roles that a certificate or token may carry.</summary>
-    public static IReadOnlyList<Role> All { get; } = [Role.Viewer, Role.ResourceOperator, Role.Operator, Role.Admin,
-        Role.Driver, Role.Node];
+    public static IReadOnlyList<Role> All { get; } =
+    [
+        Role.Viewer, Role.ResourceRestarter, Role.ResourceOperator, Role.Operator, Role.Admin, Role.Driver, Role.Node,
+    ];
 
     /// <summary>Returns the name, in lower case.</summary>
     public static string Text(this Role role) => role switch
     {
         Role.Viewer => "viewer",
+        Role.ResourceRestarter => "resource-restarter",
         Role.ResourceOperator => "resource-operator",
         Role.Operator => "operator",
         Role.Admin => "admin",

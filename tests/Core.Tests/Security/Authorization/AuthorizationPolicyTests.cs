@@ -60,15 +60,33 @@ public sealed class AuthorizationPolicyTests
         Assert.Equal(allowed, AuthorizationPolicy.Find(method)!.Allows(role));
 
     [Fact]
-    public void ResourceOperator_CallsThatChangeSomething_AreThoseThatItsScopeChecksAndItsOwnRenewal() => Assert.Equal(
+    public void ResourceOperator_CallsThatChangeSomething_AreThoseThatItsScopeChecksAndItsOwnAccess() => Assert.Equal(
         [
-            "/microkernel.v1.IdentityService/RenewCertificate", "/microkernel.v1.ObjectService/Apply",
-            "/microkernel.v1.OperationService/Restart",
+            "/microkernel.v1.IdentityService/RenewCertificate", "/microkernel.v1.IdentityService/SignOut",
+            "/microkernel.v1.ObjectService/Apply", "/microkernel.v1.OperationService/Restart",
         ],
         AuthorizationPolicy.Methods.Where(
             method => AuthorizationPolicy.Find(method) is { Changes: true, Anyone: false } rule
                 && rule.Allows(Role.ResourceOperator))
             .Order(StringComparer.Ordinal));
+
+    [Fact]
+    public void ResourceRestarter_MayCallAllThatAResourceOperatorMay_ExceptApply() => Assert.Equal(
+        ["/microkernel.v1.ObjectService/Apply"],
+        AuthorizationPolicy.Methods.Where(method => AuthorizationPolicy.Find(method) is { } rule
+            && rule.Allows(Role.ResourceOperator) != rule.Allows(Role.ResourceRestarter)));
+
+    [Theory]
+    [InlineData("ClusterService/WatchStatus", true)]
+    [InlineData("ObjectService/Watch", true)]
+    [InlineData("EventService/ListEvents", true)]
+    [InlineData("IncidentService/ListIncidents", true)]
+    [InlineData("HistoryService/ListHistory", true)]
+    [InlineData("FencingService/ListFencings", false)]
+    [InlineData("JobService/ListJobs", false)]
+    [InlineData("AuditService/ListAudit", false)]
+    public void ResourceOperator_ReadsWhatTheConsoleNeeds_AndNoPastThatIsNotFiltered(string method, bool allowed) =>
+        Assert.Equal(allowed, AuthorizationPolicy.Find($"/microkernel.v1.{method}")!.Allows(Role.ResourceOperator));
 
     [Fact]
     public void Anyone_OnlyJoiningAndSigningIn_AreOpen() => Assert.Equal(

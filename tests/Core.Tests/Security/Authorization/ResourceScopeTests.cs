@@ -71,6 +71,8 @@ public sealed class ResourceScopeTests
     [InlineData(Role.ResourceOperator, "team=shop", StatusCode.OK)]
     [InlineData(Role.ResourceOperator, "", StatusCode.InvalidArgument)]
     [InlineData(Role.ResourceOperator, "team!=shop", StatusCode.InvalidArgument)]
+    [InlineData(Role.ResourceRestarter, "team=shop", StatusCode.OK)]
+    [InlineData(Role.ResourceRestarter, "", StatusCode.InvalidArgument)]
     [InlineData(Role.Operator, "team=shop", StatusCode.InvalidArgument)]
     public void CheckSelector_RoleAndLabels_GoTogether(Role role, string selector, StatusCode outcome) =>
         Assert.Equal(outcome, OutcomeOf(() => ResourceScope.CheckSelector(role, selector)));

@@ -17,8 +17,8 @@ internal sealed class CertIssueCommand : ClusterCommand
     private readonly Option<string> _role = new("--role")
     {
         Description =
-            "viewer (read-only), resource-operator (restarts resources that match --selector), operator (moves and "
-            + "fences), admin (full access) or driver.",
+            "viewer (read-only), resource-restarter (restarts resources that match --selector), resource-operator "
+            + "(also disables and enables them), operator (moves and fences), admin (full access) or driver.",
         HelpName = "ROLE",
         Required = true,
     };

@@ -9,7 +9,7 @@ internal static class SelectorOption
     public static Option<string?> Create() => new("--selector", "-l")
     {
         Description =
-            "For a resource-operator: the labels of the resources and groups that it may restart, disable and enable.",
+            "For a resource-operator or resource-restarter: the labels of its resources and groups.",
         HelpName = "LABELS",
     };
 

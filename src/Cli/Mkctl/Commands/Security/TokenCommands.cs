@@ -13,7 +13,7 @@ internal sealed class TokenCreateCommand : ClusterCommand
     {
         Description =
             "Role of the token: node (lets one host join), boot (lets declared hosts join at each boot), viewer, "
-            + "resource-operator, operator or admin. Default: node.",
+            + "resource-restarter, resource-operator, operator or admin. Default: node.",
         HelpName = "ROLE",
         DefaultValueFactory = _ => "node",
     };
