@@ -18,15 +18,20 @@ internal static class ValidationErrors
 
     /// <summary>
     /// INVALID_ARGUMENT with a google.rpc.BadRequest that names each field, as far as they fit into an answer (<see
-    /// cref="ErrorTruncation"/>); the last entry says that there are more.
+    /// cref="ErrorTruncation"/>); the last entry says that there are more. If force would accept them all, the
+    /// risks of that are a second detail.
     /// </summary>
-    public static RpcException Exception(IReadOnlyList<FieldProblem> problems)
+    public static RpcException Exception(IReadOnlyList<FieldProblem> problems, params IReadOnlyList<string> risks)
     {
         var found = problems.Distinct().ToList();
         var message = StatusMessage.Shorten(found[0].ToString(), ProblemMax) +
             (found.Count == 1 ? "" : $" (and {found.Count - 1} more)");
         var details = new BadRequest();
-        var room = ErrorTruncation.DetailsMax - Encoding.UTF8.GetByteCount(message) - Reserve;
+        Any[] forcible = risks.Count == 0
+            ? []
+            : [Any.Pack(new V1.ForcibleRisk { Reason = StatusMessage.Shorten(string.Join(". ", risks), ProblemMax) })];
+        var room = ErrorTruncation.DetailsMax - Encoding.UTF8.GetByteCount(message) - Reserve
+            - forcible.Sum(detail => detail.CalculateSize());
         foreach (var violation in found.Select(Violation))
         {
             room -= violation.CalculateSize() + 3;
@@ -50,7 +55,7 @@ internal static class ValidationErrors
         {
             Code = (int)StatusCode.InvalidArgument,
             Message = message,
-            Details = { Any.Pack(details) },
+            Details = { Any.Pack(details), forcible },
         }.ToRpcException();
     }
 

@@ -26,10 +26,10 @@ internal sealed class AgentChecker(
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
 
     /// <summary>
-    /// Finds what the agents refuse. Where no driver of this node runs such agents, as on a bare witness, this node
-    /// cannot tell, and says so in a warning. So is an agent that only others have.
+    /// Finds what the agents of resources refuse. Where no driver of this node runs such agents, this node cannot tell,
+    /// and says so in a warning. So is an agent that only others have.
     /// </summary>
-    public async Task<AgentFindings> CheckAsync(
+    public async Task<AgentFindings> CheckResourcesAsync(
         ClusterSnapshot snapshot, IEnumerable<Object> changed, bool strict, bool force, CancellationToken ct)
     {
         var problems = new List<FieldProblem>();
@@ -49,7 +49,7 @@ internal sealed class AgentChecker(
                 continue;
             }
             var found = await AskAsync(driver, resource, after, ct);
-            Take(found);
+            Sort(found, problems, warnings);
             if (found.All(one => one.Warning))
             {
                 accepted.Add((driver, resource));
@@ -58,7 +58,8 @@ internal sealed class AgentChecker(
         // An agent would look for a file that this change has yet to bring.
         var coming = FileChanges.Rewritten(snapshot, after).ToHashSet(ReferenceEqualityComparer.Instance);
         accepted.RemoveAll(one => after.FilesOf(one.Resource.Name()).Any(coming.Contains));
-        if (problems.Count == 0 && accepted.Count <= OwnChecksMax)
+        // An agent's own check looks at this host, which says nothing if that is a witness.
+        if (problems.Count == 0 && accepted.Count <= OwnChecksMax && !IsWitness(snapshot, self.Node))
         {
             foreach (var (resource, objections) in await Task.WhenAll(
                 accepted.Select(async one => (one.Resource, await RunAgentAsync(one.Driver, one.Resource, after, ct)))))
@@ -86,19 +87,29 @@ internal sealed class AgentChecker(
             }
         }
 
+        return new(problems, forcible, risks, warnings);
+    }
+
+    /// <summary>Adds what the agents of fence devices refuse.</summary>
+    public async Task CheckDevicesAsync(
+        ClusterSnapshot snapshot, IEnumerable<Object> changed, AgentFindings found, CancellationToken ct)
+    {
         foreach (var device in changed.Where(candidate => candidate.SpecCase == Object.SpecOneofCase.FenceDevice))
         {
             var given = FenceParameters.Given(device, snapshot.Objects.Values.Concat(changed));
-            Take(await AskAsync(device, snapshot, given, ct));
+            Sort(await AskAsync(device, snapshot, given, ct), found.Problems, found.Warnings);
         }
+    }
 
-        return new(problems, forcible, risks, warnings);
+    public static bool IsWitness(ClusterSnapshot snapshot, string node) =>
+        snapshot.Find(Object.SpecOneofCase.Node, node)?.Node.EffectiveRole() == V1.NodeRole.Witness;
 
-        void Take(IReadOnlyList<(FieldProblem Problem, bool Warning)> found)
-        {
-            warnings.AddRange(found.Where(one => one.Warning).Select(one => one.Problem.AsWarning()));
-            problems.AddRange(found.Where(one => !one.Warning).Select(one => one.Problem));
-        }
+    private static void Sort(
+        IReadOnlyList<(FieldProblem Problem, bool Warning)> found, List<FieldProblem> problems,
+        List<V1.FieldWarning> warnings)
+    {
+        warnings.AddRange(found.Where(one => one.Warning).Select(one => one.Problem.AsWarning()));
+        problems.AddRange(found.Where(one => !one.Warning).Select(one => one.Problem));
     }
 
     /// <summary>Whether the earlier definition passes here, and no other resource may bring what is missing.</summary>

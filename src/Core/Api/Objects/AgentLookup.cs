@@ -16,31 +16,37 @@ internal sealed class AgentLookup(NodeAgentCatalogue local, INodeClients nodes, 
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>
-    /// Finds the traits that differ from those known. A driver that declares none or does not answer changes nothing.
-    /// </summary>
-    public Task<Dictionary<string, AgentTraitsInfo>> FindNewTraitsAsync(
-        ClusterSnapshot snapshot, IEnumerable<Object> changed, CancellationToken ct) =>
-        FindNewTraitsAsync(snapshot, changed.Select(one => AgentOf(snapshot, one)).OfType<string>(), ct);
-
-    /// <summary>The same by the agents' full names.</summary>
-    public async Task<Dictionary<string, AgentTraitsInfo>> FindNewTraitsAsync(
+    /// <summary>Describes agents by their full names. Those that no node describes are left out.</summary>
+    public async Task<Dictionary<string, AgentInfo>> DescribeAsync(
         ClusterSnapshot snapshot, IEnumerable<string> agents, CancellationToken ct)
     {
-        var found = new Dictionary<string, AgentTraitsInfo>();
+        var found = new Dictionary<string, AgentInfo>();
         foreach (var agent in agents.Distinct())
         {
-            if (await DescribeAsync(snapshot, agent, ct) is { Traits: { } traits }
-                && !traits.Equals(snapshot.Agents.Of(agent)))
+            if (await DescribeAsync(snapshot, agent, ct) is { } description)
             {
-                found[agent] = traits;
+                found[agent] = description;
             }
         }
 
         return found;
     }
 
-    private static string? AgentOf(ClusterSnapshot snapshot, Object changed) => changed switch
+    /// <summary>
+    /// Finds the traits that differ from those known. A driver that declares none or does not answer changes nothing.
+    /// </summary>
+    public async Task<Dictionary<string, AgentTraitsInfo>> FindNewTraitsAsync(
+        ClusterSnapshot snapshot, IEnumerable<string> agents, CancellationToken ct) =>
+        NewTraits(snapshot, await DescribeAsync(snapshot, agents, ct));
+
+    /// <summary>The same from descriptions that are at hand.</summary>
+    public static Dictionary<string, AgentTraitsInfo> NewTraits(
+        ClusterSnapshot snapshot, Dictionary<string, AgentInfo> described) => described
+        .Where(agent => agent.Value.Traits is { } traits && !traits.Equals(snapshot.Agents.Of(agent.Key)))
+        .ToDictionary(agent => agent.Key, agent => agent.Value.Traits);
+
+    /// <summary>The full name of the agent that has to be asked about a changed object; null for none.</summary>
+    public static string? AgentOf(ClusterSnapshot snapshot, Object changed) => changed switch
     {
         { Resource: { } resource } when AgentChecker.IsNew(snapshot, changed) => resource.Agent,
         { FenceDevice.Agent: var agent } when !BuiltInDevices.Has(agent) => AgentTraitsTable.FencePrefix + agent,

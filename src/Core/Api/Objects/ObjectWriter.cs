@@ -26,7 +26,7 @@ internal sealed record ObjectChange<T>(
 
 /// <summary>Changes declared objects: validated as a whole with what exists, then all or none.</summary>
 internal sealed class ObjectWriter(
-    ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentChecker agents, AgentLookup lookup,
+    ClusterTracker tracker, StateWriter writer, SecretVault vault, AgentInquiry agents, AgentLookup lookup,
     Admission admission, PlanQuery plans, AuditTrail trail, IKeyValueStore store, TimeProvider time)
 {
     /// <summary>Two writers that meet try again; more often than this something else is wrong.</summary>
@@ -128,7 +128,9 @@ internal sealed class ObjectWriter(
         changed = [.. heirs.UnionBy(changed, ObjectCodec.Key)];
         changes.AddRange(changed.Select(Put));
         changes.AddRange(Deleting(snapshot, gone, changed));
-        var learnt = await lookup.FindNewTraitsAsync(snapshot, changed, ct);
+        var described = await lookup.DescribeAsync(
+            snapshot, changed.Select(one => AgentLookup.AgentOf(snapshot, one)).OfType<string>(), ct);
+        var learnt = AgentLookup.NewTraits(snapshot, described);
         changes.AddRange(learnt.Select(one => Tables.AgentTraits.Put(one.Key, one.Value)));
         var planned = snapshot with
         {
@@ -145,8 +147,8 @@ internal sealed class ObjectWriter(
         changed.ForEach(one => FixedFields.Check(snapshot.Find(one.SpecCase, one.Name()), one, planned.Agents));
         changes.AddRange(InstanceNameChanges.Writes(snapshot, changed));
         response.FieldWarnings.Add(FileChanges.Check(snapshot, planned));
-        var found = await agents.CheckAsync(snapshot, changed, request.Strict, request.Force, ct);
-        await RefuseAsync(found, snapshot, changes, ct);
+        var found = await agents.AskAsync(snapshot, planned, changed, described, request, ct);
+        await RefuseAsync(found, snapshot, changes, request.Strict, ct);
         response.FieldWarnings.Add(found.Warnings);
         response.FieldWarnings.Add(request.DryRun
             ? Warnings.ByField([.. after.Values], planned.Agents)
@@ -166,7 +168,7 @@ internal sealed class ObjectWriter(
 
     /// <summary>A refusal that force would override also names all else that force would accept.</summary>
     private async Task RefuseAsync(
-        AgentFindings found, ClusterSnapshot snapshot, List<RequestOp> writes, CancellationToken ct)
+        AgentFindings found, ClusterSnapshot snapshot, List<RequestOp> writes, bool strict, CancellationToken ct)
     {
         if (found.Problems.Count > 0)
         {
@@ -176,9 +178,11 @@ internal sealed class ObjectWriter(
         if (found.Forcible is [var first, ..])
         {
             var forced = await admission.AdmitAsync(snapshot, writes, force: true, ct);
-            var others = (forced.Assessment?.AcceptedRisks ?? [])
+            var risks = forced.Assessment?.AcceptedRisks ?? [];
+            var others = risks
                 .Select(risk => first with { Path = "spec", Message = $"--force would also accept that {risk}" });
-            throw ValidationErrors.Exception([.. found.Forcible, .. others]);
+            // Force does not override what a strict check refuses.
+            throw ValidationErrors.Exception([.. found.Forcible, .. others], strict ? [] : [.. found.Risks, .. risks]);
         }
     }
 

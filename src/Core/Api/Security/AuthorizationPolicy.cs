@@ -120,6 +120,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.node.v1.NodeService/Execute", Nodes),
         new("/microkernel.node.v1.NodeService/Shoot", Nodes),
         new("/microkernel.node.v1.NodeService/Check", Nodes),
+        new("/microkernel.node.v1.NodeService/CheckAgents", Nodes),
         new("/microkernel.node.v1.NodeService/AskDevice", Nodes),
         new("/microkernel.node.v1.NodeService/GetDeviceCheck", Nodes),
         new("/microkernel.node.v1.TrustService/PutDataKeys", Nodes),

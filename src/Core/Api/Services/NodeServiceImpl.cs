@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Api.Admitting;
+using Microkernel.Api.Objects;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Resources;
@@ -13,7 +14,8 @@ namespace Microkernel.Api.Services;
 /// <summary>Receives the actions that the leader dispatches to this node.</summary>
 internal sealed class NodeServiceImpl(
     LocalNode node, ClusterTracker tracker, FenceDeviceDispatcher devices, TermGuard terms, IQuorum quorum,
-    PeerTable peers, DeviceProbe probe, DeviceCheck check, PowerGlance glance, HostAnswers host, KernelContext kernel)
+    PeerTable peers, DeviceProbe probe, DeviceCheck check, PowerGlance glance, HostAnswers host, AgentInquiry agents,
+    KernelContext kernel)
     : NodeService.NodeServiceBase
 {
     public override Task<Microkernel.Node.V1.ExecuteResponse> Execute(
@@ -34,6 +36,12 @@ internal sealed class NodeServiceImpl(
 
         // A core whose kernel hangs must not seem to work.
         return await kernel.InvokeAsync(() => response);
+    }
+
+    public override async Task<CheckAgentsResponse> CheckAgents(CheckAgentsRequest request, ServerCallContext context)
+    {
+        var snapshot = await tracker.WaitForAsync(request.Revision, context.CancellationToken);
+        return await agents.AnswerAsync(snapshot, request, context.CancellationToken);
     }
 
     public override async Task<AskDeviceResponse> AskDevice(AskDeviceRequest request, ServerCallContext context)

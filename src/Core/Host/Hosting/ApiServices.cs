@@ -58,7 +58,7 @@ internal static class ApiServices
             .AddSingleton<RemovalRequests>();
         services.AddSingleton<CoreMetrics>().AddSingleton<ScrapedStatus>().AddSingleton<MetricsPage>()
             .AddSingleton<DriverMetricsReader>();
-        services.AddSingleton<AgentChecker>().AddSingleton<ManifestParser>()
+        services.AddSingleton<AgentChecker>().AddSingleton<AgentInquiry>().AddSingleton<ManifestParser>()
             .AddSingleton<AgentLookup>().AddSingleton<ObjectWriter>().AddSingleton<ResourceRenamer>()
             .AddSingleton<PowerRequests>()
             .AddSingleton<DeviceOutages>().AddSingleton<ConfirmationCheck>()
