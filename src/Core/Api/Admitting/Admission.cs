@@ -135,7 +135,8 @@ internal sealed class Admission(
         Change change, Dictionary<string, CheckResponse> answers, Plan? plan, List<V1.Impact> impacts,
         CancellationToken ct)
     {
-        var (before, after) = (change.Before, change.After);
+        var before = change.Before;
+        var after = change.After;
         var majority = await MajorityRule.CheckAsync(change, quorum, [.. members.All.Select(member => member.Name)]);
         var patches = await PatchRule.CheckAsync(change, hosts, ct);
         var guests = await GuestRule.CheckAsync(change, hosts, ct);

@@ -15,7 +15,8 @@ internal static class RingRule
     /// <param name="heard">The rings on which this node hears a peer.</param>
     public static Objection? Check(ClusterSnapshot before, ClusterSnapshot after, IEnumerable<string> heard)
     {
-        var (earlier, later) = (RingsOf(before), RingsOf(after));
+        var earlier = RingsOf(before);
+        var later = RingsOf(after);
         var working = earlier.Intersect(heard).ToList() is [_, ..] known ? known : earlier;
         var losesAll = working.Count > 0 && !working.Intersect(later).Any();
         var isRenamed = after.OfKind(Kind.Ring)

@@ -14,7 +14,8 @@ internal static class RequestLimits
             throw CallErrors.Invalid($"objects: {entries} entries: expected at most {2 * Limits.Objects}");
         }
 
-        if (request.CalculateSize() is > Limits.ApplyBytes and var bytes)
+        var bytes = request.CalculateSize();
+        if (bytes > Limits.ApplyBytes)
         {
             throw CallErrors.Invalid(
                 $"objects: {bytes} bytes: expected at most {Limits.ApplyBytes}: apply fewer at a time");

@@ -50,7 +50,8 @@ public sealed class ExternalStoreSettings
             throw new CoreOptionsException("store-cert and store-key: expected both or neither");
         }
 
-        (store.User, store.PasswordFile) = (User, PasswordFile);
+        store.User = User;
+        store.PasswordFile = PasswordFile;
         if (PasswordFile.Length > 0)
         {
             Read("store-password-file", PasswordFile, () => File.ReadAllText(PasswordFile));

@@ -50,8 +50,9 @@ internal sealed class BlockedActions(PlanComparison change, Findings findings)
 
     private Impact? OfDestination(Interruption end, string node)
     {
-        if (DefectOf(node, end) is var (cause, defect) && DefectOf(end.Node, end) is null)
+        if (DefectOf(node, end) is { } found && DefectOf(end.Node, end) is null)
         {
+            var (cause, defect) = found;
             return end.Lasts(cause, $"it would move to {node}, which {defect}");
         }
 

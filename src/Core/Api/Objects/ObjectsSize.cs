@@ -12,7 +12,8 @@ internal static class ObjectsSize
     {
         var added = changes.Sum(change => BytesOf(change.New) - BytesOf(change.Old));
         var bytesMax = StoreBudget.ObjectsBytes(space);
-        if (added > 0 && snapshot.Objects.Values.Sum(BytesOf) + added is var bytes && bytes > bytesMax)
+        var bytes = added > 0 ? snapshot.Objects.Values.Sum(BytesOf) + added : 0;
+        if (added > 0 && bytes > bytesMax)
         {
             throw CallErrors.Precondition(
                 $"the objects would take {bytes} bytes, and may take {bytesMax} of the store's quota: "

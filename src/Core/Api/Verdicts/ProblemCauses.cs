@@ -24,7 +24,8 @@ internal sealed class ProblemCauses(GetStatusResponse status, Plan? plan)
     {
         foreach (var problem in status.Problems)
         {
-            var (root, seen) = (problem, new HashSet<Problem>(ReferenceEqualityComparer.Instance) { problem });
+            var root = problem;
+            var seen = new HashSet<Problem>(ReferenceEqualityComparer.Instance) { problem };
             while (CauseOf(root) is { } cause && seen.Add(cause))
             {
                 root = cause;

@@ -43,9 +43,11 @@ internal sealed class Observations(
 
     private Task<Observation> Begin()
     {
-        var (view, gap) = (local.Read(), time.GetElapsedTime(_began));
+        var view = local.Read();
+        var gap = time.GetElapsedTime(_began);
         var idle = gap < GapMax && _last is { IsCompletedSuccessfully: true } ? _last.Result.IdleFor : [];
-        (_began, _revision) = (time.GetTimestamp(), view.Snapshot.Revision);
+        _began = time.GetTimestamp();
+        _revision = view.Snapshot.Revision;
         return _last = ObserveAsync();
 
         async Task<Observation> ObserveAsync()

@@ -38,10 +38,10 @@ internal static class RequestedGoals
         GoalCase.Standby => Goal.Of(NodeTarget.Standby, request.Standby),
         GoalCase.Offline => Goal.Of(NodeTarget.Offline, request.Offline),
         GoalCase.Online => Goal.Of(NodeTarget.Online, request.Online),
-        GoalCase.Resources when request.Resources.Target is var target && (target == 0 || !Enum.IsDefined(target)) =>
-            throw CallErrors.Invalid("resources.target", $"{target}", "a ResourceTarget"),
-        GoalCase.Nodes when request.Nodes.Target is var target && (target == 0 || !Enum.IsDefined(target)) =>
-            throw CallErrors.Invalid("nodes.target", $"{target}", "a NodeTarget"),
+        GoalCase.Resources when request.Resources.Target == 0 || !Enum.IsDefined(request.Resources.Target) =>
+            throw CallErrors.Invalid("resources.target", $"{request.Resources.Target}", "a ResourceTarget"),
+        GoalCase.Nodes when request.Nodes.Target == 0 || !Enum.IsDefined(request.Nodes.Target) =>
+            throw CallErrors.Invalid("nodes.target", $"{request.Nodes.Target}", "a NodeTarget"),
         _ when IsGeneral(request) => request.Clone(),
         _ => throw CallErrors.Invalid(
             "goal: none: expected started, stopped, deleted, moved, standby, offline, online, resources, nodes or storage"),
