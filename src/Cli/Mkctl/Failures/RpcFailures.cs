@@ -10,7 +10,7 @@ namespace Microkernel.Cli.Failures;
 internal static partial class RpcFailures
 {
     /// <summary>What to do when the caller's credentials are refused.</summary>
-    public const string UseAnotherRole =
+    private const string UseAnotherRole =
         "Run as root on a node of the cluster, or ask somebody who has the required role.";
 
     /// <summary>

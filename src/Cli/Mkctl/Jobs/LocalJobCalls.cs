@@ -28,7 +28,7 @@ internal sealed class LocalJobCalls(CommandSession session, CancellationToken ca
             {
                 _ when e.IsUnknownCall => StatusCode.Unimplemented,
                 ExitCodes.Unreachable or ExitCodes.Timeout => StatusCode.Unavailable,
-                _ when e.Refusal == StatusCode.PermissionDenied => StatusCode.PermissionDenied,
+                _ when e.IsDenied => StatusCode.PermissionDenied,
                 ExitCodes.Refused => StatusCode.FailedPrecondition,
                 ExitCodes.Conflict => StatusCode.Aborted,
                 ExitCodes.NotFound => StatusCode.NotFound,

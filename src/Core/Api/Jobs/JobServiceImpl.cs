@@ -20,7 +20,8 @@ internal sealed class JobServiceImpl(
 
     public override async Task<StartJobResponse> StartJob(StartJobRequest request, ServerCallContext context)
     {
-        var (caller, ct) = (Caller.Of(context), context.CancellationToken);
+        var caller = Caller.Of(context);
+        var ct = context.CancellationToken;
         JobPolicy.Validate(request.Spec);
         JobPolicy.Authorize(caller, request.Spec);
         while (true)
@@ -88,7 +89,8 @@ internal sealed class JobServiceImpl(
 
     public override async Task<CancelJobResponse> CancelJob(CancelJobRequest request, ServerCallContext context)
     {
-        var (caller, ct) = (Caller.Of(context), context.CancellationToken);
+        var caller = Caller.Of(context);
+        var ct = context.CancellationToken;
         while (true)
         {
             var snapshot = await ReadAsync(ct);
@@ -107,7 +109,8 @@ internal sealed class JobServiceImpl(
 
     public override async Task<UpdateJobResponse> UpdateJob(UpdateJobRequest request, ServerCallContext context)
     {
-        var (job, ct) = (request.Job ?? new Job(), context.CancellationToken);
+        var job = request.Job ?? new Job();
+        var ct = context.CancellationToken;
         JobPolicy.Validate(job.Spec);
         var snapshot = await ReadAsync(ct);
         var isCurrent = Find(snapshot, job.Id).State == JobState.Running && !HasChanged(snapshot, job);

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Grpc.Core;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
@@ -140,7 +139,7 @@ internal sealed class RestartCommand : ClusterCommand
             await new JobClient(session).RunAsync(new() { RestartDatabase = new() { Database = name } }, cancellation);
             return true;
         }
-        catch (CommandFailure e) when (e.Refusal == StatusCode.PermissionDenied)
+        catch (CommandFailure e) when (e.IsDenied)
         {
             session.Remark($"note: only an operator may restart the members of {name} in turn, so they stop together.");
             return false;
