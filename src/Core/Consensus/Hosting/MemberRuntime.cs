@@ -69,7 +69,6 @@ internal sealed partial class MemberRuntime : IRaftReceiver, IDisposable
             Writer = _writer,
             Applier = _applier,
             Send = Send,
-            UsesThreadPool = () => transport.UsesThreadPool,
             Fetch = fetch => _ = Task.Run(() => Fetch(fetch)),
             RoundEnded = OnRoundEnded,
             Failed = Fail,

@@ -27,8 +27,9 @@ internal sealed class RaftLoop
         _parts = parts;
         _time = time;
         _threadStarted = options.ThreadStarted;
+        // Each link has a thread of its own, so no message waits on its way here.
         _clock = new TickClock(
-            time, options.TickInterval, options.ElectionTicks * options.TickInterval, SendToOneself);
+            time, options.TickInterval, options.ElectionTicks * options.TickInterval, action => action());
         _pool = new ThreadPoolWatch(options.EffectiveElectionTicksMax, PassThreadPool);
         _send = Send;
         _thread = new Thread(Run) { Name = "raft", IsBackground = true };
@@ -171,19 +172,6 @@ internal sealed class RaftLoop
         _pool.Tick();
     }
 
-    /// <summary>Where the thread pool carries what members say, nobody can be heard while it is busy.</summary>
-    private void SendToOneself(Action action)
-    {
-        if (_parts.UsesThreadPool())
-        {
-            PassThreadPool(action);
-        }
-        else
-        {
-            action();
-        }
-    }
-
     private void PassThreadPool(Action action) => ThreadPool.UnsafeQueueUserWorkItem(_ => Post(action), null);
 
     private void Send(Message message)
@@ -253,9 +241,6 @@ internal sealed record RaftLoopParts
 
     /// <summary>Sends a message without blocking.</summary>
     public required Action<Message> Send { get; init; }
-
-    /// <summary>Says whether messages pass the thread pool now.</summary>
-    public required Func<bool> UsesThreadPool { get; init; }
 
     /// <summary>Reads entries from disk without blocking.</summary>
     public required Action<LogFetch> Fetch { get; init; }

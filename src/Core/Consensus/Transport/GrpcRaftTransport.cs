@@ -8,8 +8,8 @@ namespace Microkernel.Consensus.Transport;
 
 /// <summary>
 /// Carries messages on one link for each pair of members, over one of their addresses at a time; gRPC carries
-/// snapshots, and the messages for members that take no links. The host has this transport as a singleton, maps
-/// <c>RaftTransportService</c> of Microkernel.StoreServer, and calls its <c>AddRaftLinks</c>.
+/// snapshots. The host has this transport as a singleton, maps <c>RaftTransportService</c> of Microkernel.StoreServer,
+/// and calls its <c>AddRaftLinks</c>.
 /// </summary>
 public sealed class GrpcRaftTransport : IRaftTransport
 {
@@ -21,7 +21,6 @@ public sealed class GrpcRaftTransport : IRaftTransport
     private IRaftReceiver? _receiver;
     private IReadOnlyCollection<RaftPeer> _peers = [];
     private bool _isStopped;
-    private int _streams;
 
     /// <summary>Creates the transport; nothing is sent before <see cref="Start"/>.</summary>
     public GrpcRaftTransport(GrpcRaftTransportOptions options, TimeProvider time, ILoggerFactory loggers)
@@ -34,11 +33,7 @@ public sealed class GrpcRaftTransport : IRaftTransport
         Incarnations = new PeerIncarnations(time);
         Admission = new PeerAdmission(this);
         Links = new LinkTable(this, _logger);
-        Looks = new LookClock(options.SilenceTimeout, time);
     }
-
-    /// <inheritdoc/>
-    public bool UsesThreadPool => Volatile.Read(ref _streams) > 0;
 
     internal GrpcRaftTransportOptions Options => _options;
 
@@ -52,8 +47,6 @@ public sealed class GrpcRaftTransport : IRaftTransport
     internal PeerAdmission Admission { get; }
 
     internal LinkTable Links { get; }
-
-    internal LookClock Looks { get; }
 
     /// <summary>The member to receive for; null before the start and after the end.</summary>
     internal IRaftReceiver? Receiver => _isStopped ? null : Volatile.Read(ref _receiver);
@@ -110,9 +103,6 @@ public sealed class GrpcRaftTransport : IRaftTransport
         Links.Close();
     }
 
-    /// <summary>Counts the members whose messages go by a gRPC stream.</summary>
-    internal void CountStreams(int change) => Interlocked.Add(ref _streams, change);
-
     internal Hello HelloTo(ulong member)
     {
         var self = Volatile.Read(ref _receiver) ?? throw PeerAdmission.NotRunning();
@@ -126,13 +116,10 @@ public sealed class GrpcRaftTransport : IRaftTransport
         };
     }
 
-    /// <summary>Notes the end of a link or a stream.</summary>
+    /// <summary>Notes the end of a link.</summary>
     /// <param name="hello">Who sent on it.</param>
-    /// <param name="hasEnded">
-    /// The member closed it in order, or closed the whole connection; not when it only gave up a stream that was
-    /// silent.
-    /// </param>
-    internal void StreamClosed(Hello hello, bool hasEnded)
+    /// <param name="hasEnded">The member closed it; false when it was only given up.</param>
+    internal void LinkClosed(Hello hello, bool hasEnded)
     {
         if (Incarnations.Close(hello.From, hello.Instance) && hasEnded)
         {

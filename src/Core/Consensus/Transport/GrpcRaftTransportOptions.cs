@@ -29,14 +29,9 @@ public sealed class GrpcRaftTransportOptions
 
     /// <summary>
     /// How long messages may stay unanswered before the next address is tried; should be well below the election
-    /// timeout, and above twice <see cref="ConfirmInterval"/>. Default: 250 ms.
+    /// timeout. Default: 250 ms.
     /// </summary>
     public TimeSpan SilenceTimeout { get; set; } = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>
-    /// Least time between two confirmations on a stream; best below that between two heartbeats. Default: 40 ms.
-    /// </summary>
-    public TimeSpan ConfirmInterval { get; set; } = TimeSpan.FromMilliseconds(40);
 
     /// <summary>
     /// The longest pause between attempts when no address answers; the first is 20 ms. Default: 500 ms.

@@ -7,9 +7,6 @@ namespace Microkernel.Consensus.Transport;
 /// </summary>
 public interface IRaftTransport : IAsyncDisposable
 {
-    /// <summary>Some messages pass the thread pool now, and are not heard while that is stuck.</summary>
-    bool UsesThreadPool => true;
-
     /// <summary>Begins to send and to receive.</summary>
     void Start(IRaftReceiver receiver);
 

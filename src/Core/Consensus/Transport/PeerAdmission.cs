@@ -18,7 +18,7 @@ internal sealed class PeerAdmission(GrpcRaftTransport transport)
         {
             throw Error(
                 StatusCode.PermissionDenied,
-                $"A message from {message.From} to {message.To} on a stream from {hello.From} to {hello.To}.");
+                $"A message from {message.From} to {message.To} on a link from {hello.From} to {hello.To}.");
         }
     }
 
@@ -65,7 +65,7 @@ internal sealed class PeerAdmission(GrpcRaftTransport transport)
             : receiver;
     }
 
-    /// <summary>Notes a new link or stream of a process, unless another one speaks for its member.</summary>
+    /// <summary>Notes a new link of a process, unless another one speaks for its member.</summary>
     public void Open(Hello hello)
     {
         if (!transport.Incarnations.TryOpen(hello.From, hello.Instance))

@@ -7,8 +7,7 @@ using Microsoft.Extensions.Logging;
 namespace Microkernel.Consensus.Transport;
 
 /// <summary>
-/// Sends to one member: on a link, or on a gRPC stream where it takes none. Turns to its next address as soon as the
-/// present one breaks or falls silent.
+/// Sends to one member on a link. Turns to its next address as soon as the present one breaks or falls silent.
 /// </summary>
 internal sealed partial class PeerConnection : IAsyncDisposable
 {
@@ -16,11 +15,8 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     /// <remarks>On hosts that are short of processor time each new attempt costs what the one before lacked.</remarks>
     public const int PatienceMax = 8;
 
-    private const int BatchMessagesMax = 256;
-    private const int BatchBytesMax = 1024 * 1024;
     private static readonly TimeSpan FirstRetryInterval = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan FlushTimeout = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan PatienceLasts = TimeSpan.FromSeconds(10);
     private readonly ulong _id;
     private readonly GrpcRaftTransport _transport;
     private readonly IRaftReceiver _receiver;
@@ -30,7 +26,7 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     private readonly MemberLinks _links;
     private readonly Lock _sending = new();
 
-    /// <summary>What waits for a link, or goes by a stream.</summary>
+    /// <summary>What waits for a link.</summary>
     private readonly Channel<Message> _queue;
 
     private readonly Channel<bool> _changed =
@@ -43,7 +39,6 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     private volatile LinkNeed _need;
     private volatile bool _isNeedDue;
     private volatile bool _isDraining;
-    private volatile bool _isStreaming;
     private long _sentAt;
     private int _failures;
     private int _patience = 1;
@@ -83,12 +78,12 @@ internal sealed partial class PeerConnection : IAsyncDisposable
         Volatile.Write(ref _sentAt, _time.GetTimestamp());
         lock (_sending)
         {
-            if (_links.Current is { } link && !_isStreaming)
+            if (_links.Current is { } link)
             {
                 SendWaiting(link);
                 Send(link, message);
             }
-            else if (_queue.Writer.TryWrite(message) && !_isStreaming)
+            else if (_queue.Writer.TryWrite(message))
             {
                 Wake();
             }
@@ -158,7 +153,7 @@ internal sealed partial class PeerConnection : IAsyncDisposable
     {
         lock (_sending)
         {
-            if (_links.Current is { } link && !_isStreaming)
+            if (_links.Current is { } link)
             {
                 SendWaiting(link);
             }
@@ -205,21 +200,14 @@ internal sealed partial class PeerConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Makes a link, or else sends on a stream as long as that lasts; answers what went wrong.</summary>
+    /// <summary>Makes a link; answers what went wrong.</summary>
     private async Task<string?> TryAsync(string address)
     {
         try
         {
             var patience = _patience * (_options.SilenceTimeout + _options.ConnectTimeout);
-            if (await _transport.Links.DialAsync(address, Hello, patience).WaitAsync(_stopping.Token))
-            {
-                _patience = 1;
-            }
-            else
-            {
-                await StreamAsync(address);
-            }
-
+            await _transport.Links.DialAsync(address, Hello, patience).WaitAsync(_stopping.Token);
+            _patience = 1;
             return null;
         }
         catch (RpcException exception)
@@ -227,39 +215,10 @@ internal sealed partial class PeerConnection : IAsyncDisposable
             return exception.Status.Detail.Length > 0 ? exception.Status.Detail : exception.StatusCode.ToString();
         }
         catch (Exception exception) when (LinkFrames.IsBreak(exception)
-            || exception is OperationCanceledException or HttpRequestException or FormatException or OverflowException
-                or ArgumentException)
+            || exception is OperationCanceledException or FormatException or OverflowException or ArgumentException)
         {
             _patience = exception is TimeoutException ? Math.Min(2 * _patience, PatienceMax) : _patience;
             return exception.GetBaseException().Message;
-        }
-    }
-
-    private async Task StreamAsync(string address)
-    {
-        using var attempt = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
-        var stream = new PeerStream(
-            _addresses.Client(address), Hello, _options, _patience, _transport.Looks, () => HasLink, attempt);
-        var started = _time.GetTimestamp();
-        _isStreaming = true;
-        _transport.CountStreams(+1);
-        try
-        {
-            await stream.RunAsync(_queue.Reader, BatchMessagesMax, BatchBytesMax);
-        }
-        catch (RpcException exception) when (exception.StatusCode == StatusCode.FailedPrecondition)
-        {
-            _receiver.ReportRefused(_id, exception.Status.Detail);
-            throw;
-        }
-        finally
-        {
-            _isStreaming = false;
-            _transport.CountStreams(-1);
-            SendWaiting();
-            _failures = stream.WasConfirmed ? 0 : _failures;
-            _patience = _time.GetElapsedTime(started) > PatienceLasts ? 1 : _patience;
-            _patience = stream.FellSilent ? Math.Min(2 * _patience, PatienceMax) : _patience;
         }
     }
 

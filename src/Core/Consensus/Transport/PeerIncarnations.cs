@@ -6,18 +6,18 @@ namespace Microkernel.Consensus.Transport;
 /// </summary>
 internal sealed class PeerIncarnations(TimeProvider time)
 {
-    /// <summary>Who has an open stream and was heard within this time lives; a leader hears all often.</summary>
+    /// <summary>Who has an open link and was heard within this time lives; a leader hears all often.</summary>
     private static readonly TimeSpan Fresh = TimeSpan.FromSeconds(1);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<ulong, Speaker> _speakers = [];
 
-    /// <summary>Notes that a process opens a stream; false when another one that lives speaks for the member.</summary>
+    /// <summary>Notes that a process opens a link; false when another one that lives speaks for the member.</summary>
     public bool TryOpen(ulong member, ulong instance)
     {
         lock (_lock)
         {
-            return TryHear(member, instance, streams: 1);
+            return TryHear(member, instance, links: 1);
         }
     }
 
@@ -26,7 +26,7 @@ internal sealed class PeerIncarnations(TimeProvider time)
     {
         lock (_lock)
         {
-            return TryHear(member, instance, streams: 0);
+            return TryHear(member, instance, links: 0);
         }
     }
 
@@ -42,17 +42,17 @@ internal sealed class PeerIncarnations(TimeProvider time)
         }
     }
 
-    /// <summary>Notes the end of a stream; true when it was the last that the member had.</summary>
+    /// <summary>Notes the end of a link; true when it was the last that the member had.</summary>
     public bool Close(ulong member, ulong instance)
     {
         lock (_lock)
         {
             return _speakers.GetValueOrDefault(member) is { } speaker && speaker.Instance == instance
-                && --speaker.Streams <= 0 && _speakers.Remove(member);
+                && --speaker.Links <= 0 && _speakers.Remove(member);
         }
     }
 
-    private bool TryHear(ulong member, ulong instance, int streams)
+    private bool TryHear(ulong member, ulong instance, int links)
     {
         var speaker = _speakers.GetValueOrDefault(member);
         if (speaker?.Instance != instance)
@@ -63,11 +63,11 @@ internal sealed class PeerIncarnations(TimeProvider time)
                 return false;
             }
 
-            // A stream that was open before another process came and went counts again.
-            _speakers[member] = speaker = new Speaker(instance) { Streams = 1 - streams };
+            // A link that was open before another process came and went counts again.
+            _speakers[member] = speaker = new Speaker(instance) { Links = 1 - links };
         }
 
-        speaker.Streams += streams;
+        speaker.Links += links;
         speaker.HeardAt = time.GetTimestamp();
         speaker.HeardAfter = speaker.TurnedAway;
         return true;
@@ -77,7 +77,7 @@ internal sealed class PeerIncarnations(TimeProvider time)
     {
         public ulong Instance => instance;
 
-        public int Streams { get; set; }
+        public int Links { get; set; }
 
         public long HeardAt { get; set; }
 

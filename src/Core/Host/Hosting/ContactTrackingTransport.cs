@@ -19,8 +19,6 @@ internal sealed class ContactTrackingTransport(
     private volatile HashSet<ulong> _ids = [];
     private ClusterSnapshot _rings = ClusterSnapshot.Empty;
 
-    public bool UsesThreadPool => inner.UsesThreadPool;
-
     public void Start(IRaftReceiver receiver) => inner.Start(new Receiver(lastContact, refused, Meet, receiver));
 
     public void SetPeers(IReadOnlyCollection<RaftPeer> peers)

@@ -31,9 +31,6 @@ internal sealed class ClusterHost : IAsyncDisposable
 
     public IReadOnlyList<RaftPeer> Peers { get; }
 
-    /// <summary>Members that take no links from their next start on, as those of version 0.1.0.</summary>
-    public HashSet<ulong> WithoutLinks { get; } = [];
-
     public IEnumerable<RaftMember> Members => _nodes.Values.Select(node => node.Member);
 
     /// <summary>The disk of a member.</summary>
@@ -178,12 +175,7 @@ internal sealed class ClusterHost : IAsyncDisposable
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.Services.AddGrpc(options => options.MaxReceiveMessageSize = null);
-        builder.Services.AddSingleton(transport);
-        if (!WithoutLinks.Contains(peer.Id))
-        {
-            builder.Services.AddRaftLinks();
-        }
-
+        builder.Services.AddSingleton(transport).AddRaftLinks();
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             foreach (var address in peer.Addresses)

@@ -22,32 +22,57 @@ public sealed class LinkTests
                 LinkOf(cluster, pair.One, pair.Other) is { } link
                 && link.Rank == LinkOf(cluster, pair.Other, pair.One)?.Rank),
             "both ends send on the same link");
-        await Eventually.TrueAsync(
-            () => cluster.Peers.All(peer => !cluster.Transport(peer.Id).UsesThreadPool), "nobody uses a stream");
     }
 
     [Fact]
-    public async Task Members_ThatTakeNoLinks_AreReachedByStreamsUntilTheyDo()
+    public async Task Member_ConnectedBeforeItWasKnown_HasItsDataDirectoryRecorded()
     {
-        await using var cluster = await ClusterHost.StartAsync(3);
-        foreach (var peer in cluster.Peers)
+        await using var host = await ClusterHost.StartAsync(1);
+        await using var stream = await OpenAsync(host);
+        var hello = new Hello { ClusterId = "microkernel", From = 2, To = 1, StorageId = 7 };
+        Write(stream, new LinkFrame { Hello = hello });
+        Assert.NotNull(LinkFrames.Read(stream, LinkFrames.HelloBytesMax).Hello);
+
+        await host.ChangeAsync(_ => new MembershipChange()
+            .AddLearner(new RaftPeer(2, "node2", [$"127.0.0.1:{TestPorts.Reserve()}"])));
+
+        await Eventually.TrueAsync(
+            () =>
+            {
+                Write(stream, new LinkFrame());
+                return host.Member(1).Status.Members.Any(member => member is { Id: 2, StorageId: 7 });
+            },
+            "its data directory is recorded");
+    }
+
+    [Fact]
+    public void Handshakes_OfOneHostTakeAllRoom_AnotherHostIsStillAccepted()
+    {
+        var handshakes = new Handshakes();
+        using var socket = new LinkSocket(new Socket(SocketType.Stream, ProtocolType.Tcp));
+        Assert.All(Enumerable.Range(0, Handshakes.Max), _ => Assert.True(handshakes.TryBegin(socket, "busy")));
+
+        Assert.False(handshakes.TryBegin(socket, "busy"));
+        Assert.True(handshakes.TryBegin(socket, "other"));
+    }
+
+    [Fact]
+    public async Task Link_ThatIsNotAcceptedAtFirst_IsDialledAgain()
+    {
+        await using var cluster = await ClusterHost.StartAsync(2);
+        await cluster.KillAsync(2);
+        using (var busy = new TcpListener(IPEndPoint.Parse(cluster.Peers[1].Addresses[0])))
         {
-            await cluster.KillAsync(peer.Id);
-            cluster.WithoutLinks.Add(peer.Id);
+            busy.Start();
+            for (var attempt = 0; attempt < 3; attempt++)
+            {
+                using var refused = await busy.AcceptSocketAsync(Cancellation);
+            }
         }
 
-        await cluster.StartMemberAsync(1);
         await cluster.StartMemberAsync(2);
-        await ClusterHost.ProposeAsync(await cluster.LeaderAsync(), "by streams");
-        Assert.Null(LinkOf(cluster, 1, 2));
 
-        await cluster.KillAsync(2);
-        cluster.WithoutLinks.Remove(2);
-        await cluster.StartMemberAsync(2);
-        await cluster.Member(2).ReadIndexAsync(Cancellation);
-
-        Assert.Equal(["by streams"], cluster.Machine(2).Values);
-        await Eventually.TrueAsync(() => LinkOf(cluster, 1, 2) is not null, "there is a link");
+        await ClusterHost.ProposeAsync(await cluster.LeaderAsync(), "x");
     }
 
     [Fact]

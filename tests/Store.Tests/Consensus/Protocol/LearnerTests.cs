@@ -47,7 +47,6 @@ public sealed class LearnerTests
     [Fact]
     public void Learner_ThatDoesNotTakeThePause_GetsEveryHeartbeat()
     {
-        // As one of 0.1.0, which does not know the field.
         _group.OnTheWay = message => message.HeartbeatResult?.PauseTicks = 0;
 
         Assert.All(Enumerable.Range(0, 4 * Pause).Select(_ => Tick()).ToList(), count => Assert.Equal(1, count));

@@ -11,11 +11,8 @@ namespace Microkernel.Consensus.Transport.Links;
 /// <summary>Dials and accepts the links of one member, each on a thread that then reads it until it ends.</summary>
 internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger logger)
 {
-    /// <summary>Each costs a thread before it is known who calls; a member that finds no room uses gRPC.</summary>
-    private const int HandshakesMax = 64;
-
     private readonly ConcurrentDictionary<ulong, MemberLinks> _members = new();
-    private int _handshakes;
+    private readonly Handshakes _handshakes = new();
     private volatile bool _isClosed;
 
     /// <summary>The handshake is work of the other process, which on a busy host waits for a processor.</summary>
@@ -23,13 +20,13 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
 
     public MemberLinks Of(ulong member) => _members.GetOrAdd(member, _ => new MemberLinks());
 
-    /// <summary>Makes a link; false when the server at the address accepts no links.</summary>
+    /// <summary>Makes a link.</summary>
     /// <param name="address">Where to: <c>host:port</c>.</param>
     /// <param name="hello">Who speaks to whom.</param>
     /// <param name="patience">How long the other process may take to show that it is there.</param>
-    public Task<bool> DialAsync(string address, Hello hello, TimeSpan patience)
+    public Task DialAsync(string address, Hello hello, TimeSpan patience)
     {
-        var made = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var made = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Start(() => Dial(address, hello, patience, made), exception => made.TrySetException(exception));
         return made.Task;
     }
@@ -38,8 +35,8 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
     public bool TryAccept(Socket socket)
     {
         Span<byte> first = stackalloc byte[LinkFrames.Preface.Length];
-        if (Volatile.Read(ref _handshakes) >= HandshakesMax || socket.Available < first.Length
-            || socket.Receive(first, SocketFlags.Peek) < first.Length || !first.SequenceEqual(LinkFrames.Preface))
+        if (socket.Available < first.Length || socket.Receive(first, SocketFlags.Peek) < first.Length
+            || !first.SequenceEqual(LinkFrames.Preface))
         {
             return false;
         }
@@ -47,8 +44,15 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
         var from = ((IPEndPoint)socket.RemoteEndPoint!).Address;
         var host = (from.IsIPv4MappedToIPv6 ? from.MapToIPv4() : from).ToString();
         var accepted = new LinkSocket(socket);
-        Interlocked.Increment(ref _handshakes);
-        Start(() => Accept(accepted, host), exception => LogNotAccepted(logger, host, exception.Message));
+        if (_handshakes.TryBegin(accepted, host))
+        {
+            Start(() => Accept(accepted, host), exception => LogNotAccepted(logger, host, exception.Message));
+        }
+        else
+        {
+            accepted.Dispose();
+        }
+
         return true;
     }
 
@@ -110,7 +114,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
         }
     }
 
-    private void Dial(string address, Hello hello, TimeSpan patience, TaskCompletionSource<bool> made)
+    private void Dial(string address, Hello hello, TimeSpan patience, TaskCompletionSource made)
     {
         var host = HostOf(address);
         var port = ushort.Parse(address.AsSpan(address.LastIndexOf(':') + 1), CultureInfo.InvariantCulture);
@@ -119,8 +123,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
         socket.Write(LinkFrames.Preface);
         if (!ReadPreface(socket))
         {
-            made.SetResult(false);
-            return;
+            throw new IOException("it accepts no link: its core is busy, or is older than 0.4.0");
         }
 
         socket.Limit(HandshakeTimeout);
@@ -134,7 +137,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
             transport.Admission.Open(link.Peer);
         });
         socket.Limit(null);
-        Serve(link, () => made.SetResult(true));
+        Serve(link, made.SetResult);
     }
 
     private void Accept(LinkSocket socket, string host)
@@ -174,7 +177,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
         }
         finally
         {
-            Interlocked.Decrement(ref _handshakes);
+            _handshakes.End(socket);
         }
     }
 
@@ -209,7 +212,7 @@ internal sealed partial class LinkTable(GrpcRaftTransport transport, ILogger log
         finally
         {
             links.Remove(link);
-            transport.StreamClosed(link.Peer, hasEnded: !link.IsGivenUp);
+            transport.LinkClosed(link.Peer, hasEnded: !link.IsGivenUp);
         }
     }
 
