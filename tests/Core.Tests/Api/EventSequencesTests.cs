@@ -17,10 +17,6 @@ public sealed class EventSequencesTests
     public void Events_AfterTheOldestHasExpired_KeepTheirSequences() =>
         Assert.Equal(SequencesOf(7, 7, 7).Skip(1), SequencesOf(7, 7));
 
-    [Fact]
-    public void Cursor_OfAnEarlierVersion_ResumesAfterItsRevision() =>
-        Assert.Equal(SequencesOf(8, 8), SequencesOf(7, 7, 8, 8).Where(one => one > EventSequences.OfCursor(7)));
-
     private static List<long> SequencesOf(params int[] revisions) =>
     [
         .. EventSequences.Read(revisions.Select(revision => new Mvccpb.KeyValue { ModRevision = revision }))

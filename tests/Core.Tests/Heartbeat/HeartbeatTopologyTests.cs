@@ -37,16 +37,7 @@ public sealed class HeartbeatTopologyTests
     public void SevenNodes_AllHearEachOther() => Assert.Null(PeersOf(Cluster(7), "n7"));
 
     [Fact]
-    public void OneCore_IsOfAnEarlierVersion_AllHearEachOtherAndVote()
-    {
-        var snapshot = Cluster(20);
-        Assert.Equal(7, ClusterSize.VotersOf(snapshot, 20));
-
-        snapshot = snapshot with { Reports = snapshot.Reports.SetItem("n20", new NodeReport()) };
-
-        Assert.Null(PeersOf(snapshot, "n9"));
-        Assert.Equal(20, ClusterSize.VotersOf(snapshot, 20));
-    }
+    public void Voters_OfTwentyNodes_AreSeven() => Assert.Equal(7, ClusterSize.VotersOf(Cluster(20), 20));
 
     private static bool Votes(string node) => int.Parse(node[1..], provider: null) <= 7;
 
@@ -55,8 +46,5 @@ public sealed class HeartbeatTopologyTests
 
     private static ClusterSnapshot Cluster(int count) => Enumerable.Range(1, count).Aggregate(
         ClusterSnapshot.Empty with { Leader = new LeaderRecord { Node = "n1" } },
-        (snapshot, id) => snapshot.Declare($"n{id}", found => found.Node = new NodeSpec { Id = (uint)id }) with
-        {
-            Reports = snapshot.Reports.SetItem($"n{id}", new NodeReport { LimitsVoters = true }),
-        });
+        (snapshot, id) => snapshot.Declare($"n{id}", found => found.Node = new NodeSpec { Id = (uint)id }));
 }

@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Driver.V1;
+using Microkernel.Kernel.Fencing;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -361,8 +362,13 @@ public class MembershipPolicyTests
 
         var letIn = waiting with
         {
-            Reports = waiting.Reports.SetItem(
-                "b", new NodeReport { Incarnation = "b1", CoreEpoch = 1, UnfencedBy = { "lun" } }),
+            Reports = waiting.Reports.SetItem("b", new NodeReport
+            {
+                Incarnation = "b1",
+                CoreEpoch = 1,
+                UnfencedBy = { "lun" },
+                UnfencedAs = { ["lun"] = UnfencingPolicy.Fingerprint(waiting, "b", new() { Device = "lun" }) },
+            }),
         };
         Assert.Equal(MemberState.Online, Assert.Single(Evaluate(letIn, Heard("b"))).After.State);
         // A device that is declared while the node runs does not throw it out.

@@ -40,12 +40,6 @@ public sealed class RejoinPolicyTests
             ClusterSnapshot.Empty, "b", Former with { StorageId = storage }, null, false) is null);
 
     [Fact]
-    public void Obstacle_AnotherCoreIsOfAnEarlierVersion_NamesIt() => Assert.Contains(
-        "core of c",
-        RejoinPolicy.Obstacle(With(MemberState.Offline).Member("c", MemberState.Online), "b", Former, null, false),
-        StringComparison.Ordinal);
-
-    [Fact]
     public void Formation_WaitsForAll_NotForAHostThatWaitsToRejoin()
     {
         var snapshot = With(MemberState.Unspecified);
@@ -116,7 +110,6 @@ public sealed class RejoinPolicyTests
     private static ClusterSnapshot With(MemberState state)
     {
         var snapshot = Snapshots.Online("a", "b").Member("b", state);
-        snapshot.Reports["a"].Rejoins = true;
         return snapshot with { Leader = new LeaderRecord { Node = "a" } };
     }
 }

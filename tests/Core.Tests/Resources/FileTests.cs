@@ -32,7 +32,7 @@ public class FileTests
     [Fact]
     public void Host_CannotWriteAFile_StartsNothingThatNeedsItAndKeepsWhatRuns()
     {
-        var snapshot = Upgraded("a").Declare(Declared).Run("a", "listed")
+        var snapshot = Snapshots.Online("a").Declare(Declared).Run("a", "listed")
             .Record("a", "named", new ResourceRecord { State = RecordedState.Stopped })
             .Record("a", "other", new ResourceRecord { State = RecordedState.Stopped });
         snapshot.Reports["a"].Files["f"] = new FileReport { Error = "no room" };
@@ -43,7 +43,7 @@ public class FileTests
     [Fact]
     public void Host_WhereTheResourceIsNeverProbed_IsUnfitToo()
     {
-        var snapshot = Upgraded("a").Declare(Declared)
+        var snapshot = Snapshots.Online("a").Declare(Declared)
             .Declare(
                 "{ kind: Location, metadata: { name: l }, spec: { resource: named, node: a, score: 1, discovery: Never } }");
         snapshot.Reports["a"].Files["f"] = new FileReport { Error = "no room" };
@@ -52,21 +52,9 @@ public class FileTests
     }
 
     [Fact]
-    public void Core_OfAnEarlierVersion_HoldsUpFilesAndNothingElse()
-    {
-        var before = Upgraded("a", "b");
-        before.Reports["b"].KeepsFiles = false;
-
-        Assert.Empty(FileChanges.Check(before, before.Resources("web")));
-        Assert.Contains("the core of b", Assert.Throws<RpcException>(() => FileChanges.Check(
-            before, before.Declare(Declared))).Status.Detail, StringComparison.Ordinal);
-        Assert.NotNull(LocalFiles.WhyUnfit(before.Declare(Declared), "b", "named"));
-    }
-
-    [Fact]
     public void Secret_OfAFileChanges_NamesWhatRunsWithTheOldContent()
     {
-        var before = Upgraded("a").Declare(Declared).Run("a", "listed", "other");
+        var before = Snapshots.Online("a").Declare(Declared).Run("a", "listed", "other");
 
         var warnings = FileChanges.Check(
             before, before.Declare("{ kind: Secret, metadata: { name: s }, spec: { values: { k: two } } }"));
@@ -84,7 +72,7 @@ public class FileTests
     public void Probe_WithoutItsFile_CountsAsStoppedOnlyWhereNothingShowsThatItRan(
         Outcome outcome, ResourceState state, string ranInBoot, RecordedState expected)
     {
-        var snapshot = Upgraded("a").Declare(Declared);
+        var snapshot = Snapshots.Online("a").Declare(Declared);
         var response = ResourceOutcome.WithoutFile(
             Order.Probe, "no room", new ExecuteResponse { Outcome = outcome, State = state });
         var context = ActionContext.Of(
@@ -95,17 +83,6 @@ public class FileTests
             Order.Probe, response, context);
 
         Assert.Equal(expected, record.State);
-    }
-
-    private static ClusterSnapshot Upgraded(params string[] nodes)
-    {
-        var snapshot = Snapshots.Online(nodes);
-        foreach (var report in snapshot.Reports.Values)
-        {
-            report.KeepsFiles = true;
-        }
-
-        return snapshot;
     }
 
     private static IEnumerable<(string, string)> Unfit(ClusterSnapshot snapshot) =>

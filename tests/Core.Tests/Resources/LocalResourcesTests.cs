@@ -24,22 +24,17 @@ public sealed class LocalResourcesTests
     }
 
     [Fact]
-    public async Task Record_OfWhatWasNotFound_HasAKeyOnlyWhileACoreOfAnEarlierVersionReports()
+    public async Task Record_OfWhatWasNotFound_HasNoKeyOfItsOwn()
     {
         await using var state = await TestState.StartAsync();
 
         // A controller has one caller at a time, and that of the state is run already.
         var local = new LocalResources(state.Tracker, state.Writer, state.Self);
         local.Set("db", new ResourceRecord { State = RecordedState.Stopped });
+        await local.ReconcileAsync(state.Tracker.Current, TestContext.Current.CancellationToken);
 
-        foreach (var isUpgraded in (bool[])[false, true, false])
-        {
-            await state.WriteAsync(Tables.Reports.Put("b", new NodeReport { ReadsNotRunning = isUpgraded }));
-            await local.ReconcileAsync(state.Tracker.Current, TestContext.Current.CancellationToken);
-
-            var stored = (await state.Writer.ReadBarrierAsync(TestContext.Current.CancellationToken)).Resources;
-            Assert.Equal(RecordedState.Stopped, stored[new("a", "db")].State);
-            Assert.Equal(!isUpgraded, stored.HasOwnKey(new("a", "db")));
-        }
+        var stored = (await state.Writer.ReadBarrierAsync(TestContext.Current.CancellationToken)).Resources;
+        Assert.Equal(RecordedState.Stopped, stored[new("a", "db")].State);
+        Assert.False(stored.HasOwnKey(new("a", "db")));
     }
 }

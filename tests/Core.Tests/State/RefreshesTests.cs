@@ -42,14 +42,4 @@ public sealed class RefreshesTests
         Assert.True(Refreshes.IsDue(after, new("a", "ip"), new ResourceRecord { LookedRevision = after.Revision - 1 }));
         Assert.False(Refreshes.IsDue(after, new("a", "ip"), new ResourceRecord { LookedRevision = after.Revision }));
     }
-
-    [Fact]
-    public void Node_OfAnEarlierVersion_IsNotProbedForEver()
-    {
-        var after = Running.Write(
-            Refreshes.Writes([Refreshes.All])) with
-        { Reports = Running.Reports.SetItem("a", new NodeReport()) };
-
-        Assert.False(Refreshes.IsDue(after, new("a", "ip"), new ResourceRecord()));
-    }
 }

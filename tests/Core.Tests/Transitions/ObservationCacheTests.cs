@@ -29,7 +29,6 @@ public sealed class ObservationCacheTests
     public void StoppedResource_IsFoundStoppedAsAnotherDefinition_IsUnknown()
     {
         var stopped = new ResourceRecord { State = RecordedState.Stopped, StoppedAs = 1 };
-        _snapshot.Reports["n1"].KeepsClaims = true;
 
         Assert.Equal(ObservedState.Unknown, Observe(_snapshot.Record("n1", "r", stopped)).State);
     }

@@ -54,7 +54,7 @@ internal static class Snapshots
     {
         Members = snapshot.Members.SetItem(node, new MemberRecord { State = state, Incarnation = "1" }),
         Reports = snapshot.Reports.SetItem(
-            node, new NodeReport { Incarnation = "1", BootId = "boot", Refreshes = true }),
+            node, new NodeReport { Incarnation = "1", BootId = "boot" }),
     };
 
     public static ClusterSnapshot Record(

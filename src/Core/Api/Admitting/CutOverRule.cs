@@ -24,7 +24,7 @@ internal static class CutOverRule
     public static bool Adopts(ClusterSnapshot before, ClusterSnapshot after) =>
         RivalPacemaker.IsExpected(after.OfKind(Kind.Cluster)) || (IsTakenOver(after) && !IsTakenOver(before));
 
-    /// <summary>The 'migrate check' of 0.2.0 tries a whole imported cluster, and knows no force.</summary>
+    /// <summary>'migrate check' tries a whole imported cluster, and sets no force.</summary>
     public static bool IsTrialOfImport(V1.ApplyRequest request, ClusterSnapshot now) =>
         request.DryRun && RivalPacemaker.IsExpected(now.OfKind(Kind.Cluster))
         && request.Objects.Any(one => one.Cluster is not null) && request.Objects.Any(one => one.Resource is not null);

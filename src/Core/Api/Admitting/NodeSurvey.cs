@@ -63,7 +63,7 @@ internal sealed class NodeSurvey(
         }
         catch (Exception e) when (e is RpcException or KeyNotFoundException)
         {
-            return e is RpcException { StatusCode: StatusCode.Unimplemented } ? new CheckResponse() : null;
+            return null;
         }
 
         // Only a node that is there is given the time that its drivers need.

@@ -21,8 +21,8 @@ namespace Microkernel.Api.Drills;
 /// gets the leader's checks of fence devices. It runs on the kernel's context.
 /// </summary>
 internal sealed class DrillDriverChecks(
-    DriverRegistry drivers, AgentChecker agents, DeviceCheck check, DeviceProbe probe, INodeClients nodes,
-    ActionThrottle throttle, ClusterTracker tracker, KernelContext kernel, NodeIdentity self)
+    DriverRegistry drivers, AgentChecker agents, DeviceCheck check, INodeClients nodes, ActionThrottle throttle,
+    ClusterTracker tracker, KernelContext kernel, NodeIdentity self)
 {
     public async Task<CheckAgentResponse> AskAgentAsync(CheckAgentRequest request, CancellationToken ct)
     {
@@ -75,13 +75,13 @@ internal sealed class DrillDriverChecks(
         }
 
         var result = snapshot.Leader?.Node is { } leader && leader != self.Node
-            ? await AskLeaderAsync(leader, target, request, ct)
+            ? await AskLeaderAsync(leader, request, ct)
             : await check.GetAsync(target, self.Node, request.ReuseAnswer, ct);
         return Of(result.Answer, result.Reason);
     }
 
     private async Task<AskDeviceResponse> AskLeaderAsync(
-        string leader, CheckTarget target, CheckFenceStepRequest question, CancellationToken ct)
+        string leader, CheckFenceStepRequest question, CancellationToken ct)
     {
         try
         {
@@ -91,19 +91,6 @@ internal sealed class DrillDriverChecks(
         catch (KeyNotFoundException)
         {
             return new AskDeviceResponse { Reason = $"the leader {leader} is no longer a member" };
-        }
-        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented)
-        {
-            // A leader of an earlier version keeps no answers, but has found out whether the agent is safe to run.
-            var checks = target.Snapshot.DeviceChecks;
-            if (checks.RevisionOf(target.Device) < target.DeviceRevision)
-            {
-                return new AskDeviceResponse { Reason = "the leader has not checked its agent yet" };
-            }
-
-            return DeviceProbe.SaysOnlyToFence(checks[target.Device].Reason)
-                ? new AskDeviceResponse { Answer = Answer.OnlyToFence }
-                : await probe.AskInTurnAsync(target, ct);
         }
     }
 

@@ -29,7 +29,7 @@ internal sealed class NodeRemovalController(
     {
         foreach (var (node, (record, _)) in snapshot.Removals)
         {
-            // A leader of an earlier version takes a node out and leaves this record.
+            // The node has left by itself, or its name has been given to another.
             if (snapshot.Find(Object.SpecOneofCase.Node, node)?.Node.Id != record.NodeId)
             {
                 await writer.CommitAndWaitAsync(IfUnchanged(snapshot, node).Delete(Tables.Removals, node), ct);

@@ -1,4 +1,3 @@
-using Grpc.Core;
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -16,20 +15,10 @@ internal static class FileChanges
             .Where(file => !file.File.Equals(before.Find(Object.SpecOneofCase.File, file.Name())?.File) ||
                 (file.File.Secret is { } secret && Sealed(before, secret) != Sealed(after, secret)));
 
-    /// <summary>Checks a change, and says what people may not expect of it.</summary>
-    /// <exception cref="RpcException">FAILED_PRECONDITION: a core would start resources without their
-    /// files.</exception>
+    /// <summary>Says what people may not expect of a change.</summary>
     public static IReadOnlyList<V1.FieldWarning> Check(ClusterSnapshot before, ClusterSnapshot after)
     {
         var rewritten = Rewritten(before, after).ToList();
-        if (rewritten.Count > 0 &&
-            before.Reports.Where(report => !report.Value.KeepsFiles).Select(report => report.Key)
-                .Order(StringComparer.Ordinal).ToList() is [_, ..] old)
-        {
-            throw CallErrors.Precondition(
-                $"{rewritten[0].Title()}: the core of {string.Join(", ", old)} is of a version that knows no Files: upgrade it first");
-        }
-
         var resources = after.OfKind(Object.SpecOneofCase.Resource);
         return
         [

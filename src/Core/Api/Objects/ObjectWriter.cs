@@ -209,8 +209,7 @@ internal sealed class ObjectWriter(
                 throw CallErrors.NotFound($"{kind.Name} '{reference.Name}' is not declared");
             }
         }
-        var orders = snapshot.OfKind(Object.SpecOneofCase.Order);
-        after.RemoveRange(HostCheck.OrdersDeletedWith(references, orders).Select(ObjectCodec.Key));
+
         var problems = ObjectValidator.ValidateChange(snapshot.Objects.Values, [.. after.Values], [], snapshot.Agents);
         if (problems.Count > 0)
         {

@@ -79,7 +79,6 @@ internal sealed class ResourceRenamer(ObjectWriter writer)
             return;
         }
 
-        InstanceNameChanges.RequireUpgradedCores(snapshot);
         // The second half of a migration, and the notifications that follow an action, would be dispatched under the
         // old name.
         if (ActiveState.Anywhere(snapshot)

@@ -377,7 +377,7 @@ internal sealed class OperationServiceImpl(
         return plan;
     }
 
-    /// <summary>Requests have no dry run of their own: an earlier core would ignore the flag, and act.</summary>
+    /// <summary>Runs the admission of the call that a preview is about.</summary>
     private async Task<Admitted?> DryRunAsync(ClusterSnapshot snapshot, GetPlanRequest request, CancellationToken ct)
     {
         switch (request)

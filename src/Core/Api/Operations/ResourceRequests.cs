@@ -70,12 +70,6 @@ internal sealed class ResourceRequests(
 
         // A node that lags would name copies that have ended, and nothing would be restarted.
         var snapshot = await writer.ReadBarrierAsync(ct);
-        if (snapshot.Reports.GetValueOrDefault(snapshot.Leader?.Node ?? "") is { Restarts: false })
-        {
-            throw new RpcException(
-                new Status(StatusCode.Unimplemented, $"{snapshot.Leader!.Node} leads, and is of an earlier version"));
-        }
-
         var admitted = await AdmitAsync(snapshot, request, ct);
         var written = await WriteAllAsync(admitted);
         foreach (var name in request.Resources.Distinct())

@@ -51,7 +51,6 @@ internal static class InstanceNameChanges
             return [];
         }
 
-        RequireUpgradedCores(snapshot);
         if (names.Find(name => MayBeActive(snapshot, name) || MayStart(snapshot, name)) is { } running)
         {
             throw Refused(
@@ -67,18 +66,6 @@ internal static class InstanceNameChanges
             .. names.Select(name => Tables.Renames.Put(name, new Empty())),
             .. Refreshes.Writes([.. names.Select(name => Refreshes.All with { Resource = name })]),
         ];
-    }
-
-    /// <exception cref="RpcException">FAILED_PRECONDITION: a core would take a renamed resource for an orphan, and stop
-    /// it.</exception>
-    public static void RequireUpgradedCores(ClusterSnapshot snapshot)
-    {
-        if (snapshot.Reports.Where(report => !report.Value.Renames).Select(report => report.Key)
-            .Order(StringComparer.Ordinal).ToList() is [_, ..] old)
-        {
-            throw Refused(
-                $"the core of {string.Join(", ", old)} is of a version that knows no instance names: upgrade it first");
-        }
     }
 
     /// <summary>Whether anything may be active under a name, declared or not.</summary>

@@ -5,7 +5,7 @@ namespace Microkernel.Api.Services;
 /// <summary>Gives each event a number of its own, although several may share a revision of the store. Pure.</summary>
 internal static class EventSequences
 {
-    /// <summary>Earlier versions handed out plain revisions, which stay below this.</summary>
+    /// <summary>Readers keep sequences as cursors, so this offset must not change.</summary>
     private const long First = 100_000_000_000;
 
     /// <summary>More than one write holds.</summary>
@@ -17,8 +17,6 @@ internal static class EventSequences
         from pair in write.Index()
         let later = write.Count() - 1 - pair.Index
         select new Event(Event.Parser.ParseFrom(pair.Item.Value)) { Sequence = LastOf(write.Key) - later };
-
-    public static long OfCursor(long after) => after < First ? LastOf(Math.Max(after, 0)) : after;
 
     private static long LastOf(long revision) => First + (revision * PerRevision);
 }

@@ -56,7 +56,7 @@ internal sealed class EventServiceImpl(IKeyValueStore store, ClusterTracker trac
             return EventSequences.Read(stored).Where(happened => Wanted(happened) && scope?.Shows(happened) != false);
         }
 
-        bool Wanted(Event happened) => happened.Sequence > EventSequences.OfCursor(request.After) &&
+        bool Wanted(Event happened) => happened.Sequence > request.After &&
             (request.About is null || (request.About.Name == happened.About?.Name &&
                 string.Equals(request.About.Kind, happened.About.Kind, StringComparison.OrdinalIgnoreCase)));
     }

@@ -68,7 +68,6 @@ internal sealed class RejoinClient(CoreOptions options, TimeProvider time)
     /// <summary>Tells the other nodes why this core cannot run, as far as they can be reached.</summary>
     public async Task ReportFailureAsync(string failure, CancellationToken ct)
     {
-        // An earlier version would take a request without a member for one to rejoin.
         if (options.InitialCluster.FirstOrDefault(member => member.Name == options.Node) is not { } self)
         {
             return;

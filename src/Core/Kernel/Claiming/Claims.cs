@@ -62,8 +62,7 @@ internal static class Claims
             return false;
         }
 
-        var isChanging = record is not { Pending: PendingOrder.Unspecified, ExpectedFrom: "" };
-        if (isChanging || !KeepsClaims(snapshot, at.Node))
+        if (record is not { Pending: PendingOrder.Unspecified, ExpectedFrom: "" })
         {
             return true;
         }
@@ -100,8 +99,7 @@ internal static class Claims
             return true;
         }
 
-        // A leader of an earlier version would not order the probe.
-        if (!IsLookedFor(snapshot, at) || !KeepsClaims(snapshot, snapshot.Leader?.Node ?? ""))
+        if (!IsLookedFor(snapshot, at))
         {
             return false;
         }
@@ -137,7 +135,4 @@ internal static class Claims
         var isUnderTest = record.Kept == KeptClaim.Tested && declared is not null && snapshot.IsDisabled(declared);
         return isUnderTest || !snapshot.IsManagedOn(at.Resource, at.Node);
     }
-
-    private static bool KeepsClaims(ClusterSnapshot snapshot, string node) =>
-        snapshot.Reports.GetValueOrDefault(node) is not { KeepsClaims: false };
 }

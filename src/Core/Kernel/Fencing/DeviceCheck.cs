@@ -114,10 +114,6 @@ internal sealed class DeviceCheck(
         {
             return await nodes.For(asker).AskDeviceAsync(request, deadline: deadline, cancellationToken: ct);
         }
-        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented)
-        {
-            return await probe.AskAsync(target, agent, ct);
-        }
         catch (Exception e) when (e is RpcException or KeyNotFoundException && !ct.IsCancellationRequested)
         {
             return new AskDeviceResponse { Reason = $"the core of {asker} does not answer" };

@@ -50,7 +50,7 @@ internal sealed class FenceDeviceClient(
         ClusterSnapshot snapshot, string target, FencingStep step, string operationId, FencingToken token,
         CancellationToken ct, bool expires = false, TimeSpan? until = null)
     {
-        // A leader of an earlier version does not skip such a step before it asks this node.
+        // A stored level may name the device of another host, which must never lose its power for this one.
         if (MisdirectedStep.Find(snapshot.Objects.Values, snapshot.Agents)
             .FirstOrDefault(one => one.Node == target
                 && one.Level.FencingLevel.Devices[one.Index].Equals(step)) is { } wrong)

@@ -32,8 +32,7 @@ internal static class UnfencingPolicy
     /// now.</summary>
     public static bool IsUnfenced(ClusterSnapshot snapshot, string node, FencingStep step) =>
         snapshot.Reports.GetValueOrDefault(node) is { } report && report.UnfencedBy.Contains(step.Device) &&
-        // A core of an earlier version does not report with what.
-        (!report.UnfencedAs.TryGetValue(step.Device, out var with) || with == Fingerprint(snapshot, node, step));
+        report.UnfencedAs.GetValueOrDefault(step.Device) == Fingerprint(snapshot, node, step);
 
     /// <summary>
     /// Whether a node was cut from its storage and still runs what it ran then: given access again, it would write what

@@ -129,7 +129,7 @@ internal sealed class WatchdogFence(ClusterTracker tracker, StateWriter writer, 
         return Failure($"the grant of {node} was not revoked: its report keeps changing, or this node no longer leads");
     }
 
-    /// <summary>A core of an earlier version disarms its watchdog even after its grant was revoked.</summary>
+    /// <summary>A core that reports no device timeout disarms its watchdog even after its grant was revoked.</summary>
     public static bool MayHaveDisarmed(NodeReport atRevocation, NodeReport? now) =>
         atRevocation.Watchdog.DeviceTimeout is null && now is { Watchdog: null } && now.BootId == atRevocation.BootId;
 

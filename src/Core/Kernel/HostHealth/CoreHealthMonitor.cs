@@ -136,19 +136,12 @@ internal sealed class CoreHealthMonitor(
     {
         var wanted = tracker.LastChange;
         var before = watched.Revision;
-        try
-        {
-            var answer = await nodes.For(node).CheckAsync(new CheckRequest(), cancellationToken: ct);
-            watched.Revision = answer.Revision;
-            // One that lags and catches up is busy, not broken.
-            return answer.Obstacle.Length > 0 ? answer.Obstacle
-                : answer.Revision < wanted && answer.Revision <= before ? "does not apply changes"
-                : null;
-        }
-        catch (RpcException e) when (e.StatusCode == StatusCode.Unimplemented)
-        {
-            return null;
-        }
+        var answer = await nodes.For(node).CheckAsync(new CheckRequest(), cancellationToken: ct);
+        watched.Revision = answer.Revision;
+        // One that lags and catches up is busy, not broken.
+        return answer.Obstacle.Length > 0 ? answer.Obstacle
+            : answer.Revision < wanted && answer.Revision <= before ? "does not apply changes"
+            : null;
     }
 
     private void Report()

@@ -39,12 +39,14 @@ internal sealed class NodeReporter(
             CoreEpoch = self.CoreEpoch,
             Version = self.Version,
             BootId = self.BootId,
+            // A core of 0.4.0 does without each feature that another core does not announce.
             Refreshes = true,
             Renames = true,
             Restarts = true,
             LimitsVoters = true,
             Rejoins = true,
             KeepsClaims = true,
+            KeepsFiles = true,
             ReadsNotRunning = true,
             InternalErrors = { errors.Recent },
         };

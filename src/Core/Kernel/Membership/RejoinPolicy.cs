@@ -19,12 +19,6 @@ internal static class RejoinPolicy
     public static string? Obstacle(
         ClusterSnapshot snapshot, string node, RaftPeer? former, TimeSpan? sinceAnswer, bool isBeingFenced)
     {
-        if (snapshot.Reports.Where(report => report.Key != node && !report.Value.Rejoins)
-            .Select(report => report.Key).Min(StringComparer.Ordinal) is { } old)
-        {
-            return $"the core of {old} is too old for that: upgrade it";
-        }
-
         if (isBeingFenced || snapshot.FenceRequests.ContainsKey(node))
         {
             return "its previous instance is being fenced";

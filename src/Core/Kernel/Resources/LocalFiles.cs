@@ -57,11 +57,6 @@ internal sealed class LocalFiles(
                 break;
             }
 
-            if (!report.KeepsFiles)
-            {
-                return $"{file.Title()} is not written on {node}: its core is of a version that knows no Files";
-            }
-
             if (report.Files.GetValueOrDefault(file.Name()) is { Error: { Length: > 0 } error })
             {
                 return error;
@@ -70,11 +65,7 @@ internal sealed class LocalFiles(
         return null;
     }
 
-    public void AddTo(NodeReport report)
-    {
-        report.KeepsFiles = true;
-        report.Files.Add(_reports);
-    }
+    public void AddTo(NodeReport report) => report.Files.Add(_reports);
 
     /// <summary>Whether a File has come into place since this was last asked.</summary>
     public bool TakeArrival(string name, out bool wasMissing) => _arrivals.Remove(name, out wasMissing);
@@ -307,7 +298,7 @@ internal sealed class LocalFiles(
         var answer = lease is null
             ? new PutFileResponse
             {
-                Error = $"no driver writes files there; that takes the driver {DriverClass} of version 0.2.0 or later",
+                Error = $"no driver writes files there; that takes the driver {DriverClass}",
             }
             : await CallAsync(lease.Driver, snapshot, file, sequence, ct);
         var wasMissing = LastError([version]) is not null;

@@ -25,7 +25,6 @@ internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer,
     private readonly FifoLock _writing = new();
     private ImmutableDictionary<string, ResourceRecord> _records = ImmutableDictionary<string, ResourceRecord>.Empty;
     private ulong? _startSequence;
-    private bool _allowsRows;
 
     public event Action? Changed;
 
@@ -136,18 +135,8 @@ internal sealed class LocalResources(ClusterTracker tracker, StateWriter writer,
         return _revisions.GetValueOrDefault(instance);
     }
 
-    public override void Watch(Triggers on) => on.Change(now => now.Reports);
-
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {
-        // An upgrade has ended, or a core has gone back to an earlier version.
-        if (_allowsRows != RecordLayout.AllowsRows(snapshot))
-        {
-            using var turn = await _writing.EnterAsync(ct);
-            _allowsRows = !_allowsRows;
-            _unwritten.UnionWith(_records.Where(pair => NotRunningRow.CanHold(pair.Value)).Select(pair => pair.Key));
-        }
-
         foreach (var instance in _unwritten.ToList())
         {
             await FlushAsync(instance, ct);

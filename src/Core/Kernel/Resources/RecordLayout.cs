@@ -18,20 +18,15 @@ internal sealed class RecordLayout(string node, string incarnation)
     /// <summary>A write whose answer was lost may have made a key that no snapshot shows yet.</summary>
     private readonly HashSet<string> _mayHaveKey = [];
 
-    /// <summary>A core of an earlier version would take the records in a row for missing.</summary>
-    public static bool AllowsRows(ClusterSnapshot snapshot) =>
-        snapshot.Reports.Values.All(report => report.ReadsNotRunning);
-
     public List<RequestOp> Writes(ClusterSnapshot snapshot, IEnumerable<(string, ResourceRecord)> records)
     {
         var writes = new List<RequestOp>();
-        var allowsRows = AllowsRows(snapshot);
         var isRowChanged = false;
         foreach (var (instance, record) in records)
         {
             var at = new ResourceOnNode(node, instance);
             _row.Remove(instance);
-            if (!allowsRows || !NotRunningRow.CanHold(record) || _row.Count >= RowMax)
+            if (!NotRunningRow.CanHold(record) || _row.Count >= RowMax)
             {
                 _mayHaveKey.Add(instance);
                 writes.Add(Tables.Resources.Put(at, record));

@@ -11,7 +11,7 @@ internal static class ClusterSize
     /// <summary>Most voters; three of them may fail at the same time.</summary>
     public const int VotersMax = 7;
 
-    /// <summary>Whether there are more than five nodes, and no core of a version that has all of them vote.</summary>
+    /// <summary>Whether there are more than five nodes.</summary>
     public static bool IsLarge(ClusterSnapshot snapshot) => Exceeds(snapshot, SmallMax);
 
     /// <summary>Whether a node exchanges heartbeats with some of the others only.</summary>
@@ -22,8 +22,7 @@ internal static class ClusterSize
         !IsLarge(snapshot) ? nodes : nodes >= VotersMax ? VotersMax : Math.Min(nodes, SmallMax);
 
     private static bool Exceeds(ClusterSnapshot snapshot, int nodes) =>
-        snapshot.OfKind(Object.SpecOneofCase.Node).Count() > nodes
-        && snapshot.Reports.Values.All(report => report.LimitsVoters);
+        snapshot.OfKind(Object.SpecOneofCase.Node).Count() > nodes;
 
     /// <summary>Whether probes are so many that those which find nothing are written together.</summary>
     public static bool HasManyProbes(ClusterSnapshot snapshot) => IsLarge(snapshot) || snapshot.Objects.Count >= 100;

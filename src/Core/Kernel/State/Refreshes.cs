@@ -91,8 +91,7 @@ internal static class Refreshes
         var resource = InstanceNames.ResourceOf(at.Resource);
         return (IsLater(All) || IsLater(All with { Node = at.Node }) || IsLater(All with { Resource = resource }) ||
                 IsLater(at with { Resource = resource })) &&
-            snapshot.Reports.GetValueOrDefault(at.Node) is { Refreshes: true }
-            && snapshot.DeclarationOf(resource) is not null &&
+            snapshot.DeclarationOf(resource) is not null &&
             // Where a resource is not looked for, nothing would end the doubt.
             (record.State != RecordedState.Stopped || !snapshot.NotProbedOn(at.Node).Contains(resource));
 

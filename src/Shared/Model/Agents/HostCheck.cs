@@ -69,16 +69,6 @@ public static class HostCheck
         },
     };
 
-    /// <summary>The orders between an address and its checks, which scripts for 0.2.0 do not know to delete.</summary>
-    public static IEnumerable<V1.Object> OrdersDeletedWith(
-        IEnumerable<ObjectReference> deleted, IEnumerable<V1.Object> orders) =>
-        from order in orders
-        where order.Name() == $"{order.Order.First}-first"
-            && order.Metadata.Labels.GetValueOrDefault("address") == order.Order.Then
-        where deleted.Any(one => Kinds.TryGet(one.Kind, out var kind) && kind.Case == V1.Object.SpecOneofCase.Resource
-            && (one.Name == order.Order.First || one.Name == order.Order.Then))
-        select order;
-
     // A check that stops takes its bans and scores with it, and a preference alone would then move the resource.
     private static LocationRule StayWithoutResult(string check) => new()
     {
