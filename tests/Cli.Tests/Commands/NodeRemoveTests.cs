@@ -63,22 +63,6 @@ public class NodeRemoveTests
     }
 
     [Fact]
-    public async Task Remove_OnACoreOfAnEarlierVersion_EmptiesTheNodeFirst()
-    {
-        await using var cluster = await StartAsync();
-
-        var run = await cluster.RunAsync("node", "remove", "vapp2", "--with-references");
-
-        Assert.Equal("vapp2 is out of the cluster. Disable microkerneld and its drivers there.\n", run.Output);
-        Assert.False(cluster.Has("FencingLevel/vapp2-1"));
-        Assert.Equal(
-            [typeof(RemoveNodeRequest), typeof(SetStandbyRequest), typeof(DeleteRequest), typeof(LeaveRequest)],
-            cluster.Server.Requests.Select(request => request.GetType())
-                .Where(type => type != typeof(GetStatusRequest) && type != typeof(ListRequest)
-                    && type != typeof(GetPlanRequest) && type != typeof(WaitRequest)));
-    }
-
-    [Fact]
     public void NodePart_SecretsListedWithoutValues_AreNoDependentsNorIsWhatUsesThem()
     {
         var all = ManifestReader.Read(

@@ -129,18 +129,16 @@ public class OperationTests
             new SetLeaveRequest { Node = "vapp1", Leave = true, Force = false }, Assert.Single(Changes(cluster)));
     }
 
-    [Theory]
-    [InlineData(true, "web")]
-    [InlineData(false, "web db")]
-    public async Task Cleanup_OfSeveral_IsOneCallUnlessTheCoreIsOfAnEarlierVersion(bool takesAll, string asked)
+    [Fact]
+    public async Task Cleanup_OfSeveral_IsOneCall()
     {
         await using var cluster = await ScriptedCluster.StartAsync();
-        cluster.Answer<CleanupRequest>(_ => new CleanupResponse { OthersIncluded = takesAll });
+        cluster.Answer<CleanupRequest>(_ => new CleanupResponse());
 
         await cluster.RunAsync("cleanup", "web", "db");
 
-        Assert.Equal(asked.Split(' '), cluster.Requests.Cast<CleanupRequest>().Select(request => request.Resource));
-        Assert.Equal(["db"], cluster.Requests.Cast<CleanupRequest>().First().OtherResources);
+        Assert.Equal(
+            new CleanupRequest { Resource = "web", OtherResources = { "db" } }, Assert.Single(cluster.Requests));
     }
 
     [Fact]

@@ -61,13 +61,6 @@ internal sealed class ApplyCommand : ClusterCommand
         }
 
         await ManifestApplier.PrintAsync(session, objects, answer, dryRun, cancellation, warns: !waits);
-        if (pruned.Count > 0 && !answer.Results.Any(result => result.Change == V1.ApplyResult.Types.Change.Deleted))
-        {
-            throw new CommandFailure(
-                ExitCodes.Failed, "The core has an earlier version: it applied the manifests, but prunes nothing.",
-                "Delete these with 'mkctl delete'.", [.. pruned.Select(o => o.Title())]);
-        }
-
         if (waits)
         {
             var goal = Goal.OfApplied([.. objects, .. pruned]);

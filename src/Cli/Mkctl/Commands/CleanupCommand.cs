@@ -55,24 +55,22 @@ internal sealed class CleanupCommand : ClusterCommand
         var names = session.OptionalValue(_resources) is { Length: > 0 } given
             ? given
             : await FailedAsync(session, cancellation);
-        var total = new CleanupResponse();
-        // All in one call; a core of an earlier version takes the first alone.
-        for (var done = 0; done < names.Length; done++)
+        var request = new CleanupRequest
         {
-            var request = new CleanupRequest
-            {
-                Resource = names[done],
-                OtherResources = { names[(done + 1)..] },
-                Node = session.Value(_node) ?? string.Empty,
-                ConfirmStopped = session.Value(_isStopped),
-            };
+            Resource = names.FirstOrDefault(string.Empty),
+            OtherResources = { names.Skip(1) },
+            Node = session.Value(_node) ?? string.Empty,
+            ConfirmStopped = session.Value(_isStopped),
+        };
+        var total = new CleanupResponse();
+        if (names.Length > 0)
+        {
             var answer = await session.CallAsync(
-                $"Cleaning up {names[done]}",
+                $"Cleaning up {names[0]}",
                 (invoker, options) => new OperationService.OperationServiceClient(invoker)
                     .CleanupAsync(request, options),
                 cancellation);
-            total.Forgotten += answer.Forgotten;
-            done += answer.OthersIncluded ? request.OtherResources.Count : 0;
+            total.Forgotten = answer.Forgotten;
         }
 
         session.Print(

@@ -66,7 +66,6 @@ internal sealed record NodeSwitch(
         "joins as soon as its heartbeats arrive.", "is online.",
         NodeTarget.Online, "mkctl node down");
 
-    /// <summary>It sends the object, since an earlier core would pass over a checked leave.</summary>
     private static async Task<GetPlanRequest> SupposeLeaveAsync(
         CommandSession session, string name, CancellationToken cancellation)
     {

@@ -41,7 +41,7 @@ internal static class DrillView
         {
             var moves = loss.Moves.GroupBy(move => move.Node).Select(same =>
                 $"{Few([.. same.Select(move => move.Resource)])} {(same.Key.Length > 0 ? $"to {same.Key}" : "nowhere")}");
-            table.Add(loss.Node, CellOf(AssuranceOf(loss)), string.Join("; ", moves));
+            table.Add(loss.Node, CellOf(loss.Assurance), string.Join("; ", moves));
         }
 
         page.WriteTable(table);
@@ -168,14 +168,6 @@ internal static class DrillView
             page.WriteText($"{Few([.. same.Distinct()])}: {same.Key}");
         }
     }
-
-    /// <summary>A sidecar of an earlier version gives only the verdict.</summary>
-    private static DrillAssurance AssuranceOf(DrillLoss loss) => (loss.Assurance, loss.Verdict) switch
-    {
-        (DrillAssurance.Unspecified, DrillVerdict.Survives) => DrillAssurance.NoObstacleFound,
-        (DrillAssurance.Unspecified, DrillVerdict.Fails) => DrillAssurance.WouldFail,
-        _ => loss.Assurance,
-    };
 
     private static Cell CellOf(DrillAssurance assurance) => assurance switch
     {

@@ -9,37 +9,23 @@ internal sealed class WaitCalls(CommandSession session, WaitRequest goal)
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
-    private bool _isFirst = true, _isEarlierCore;
+    private bool _isFirst = true;
 
     /// <summary>Returns the next answer; null while no server gives one, as while a leader is elected.</summary>
     public async Task<WaitResponse?> NextAsync(CancellationToken cancellation)
     {
         try
         {
-            if (!_isEarlierCore)
-            {
-                // The first answer comes at once, so even a short --timeout learns what is missing.
-                var answer = await AskAsync(seconds: _isFirst ? 0 : 1, cancellation);
-                (goal.Revision, _isFirst) = (answer.Revision, false);
-                return answer;
-            }
+            // The first answer comes at once, so even a short --timeout learns what is missing.
+            var answer = await AskAsync(seconds: _isFirst ? 0 : 1, cancellation);
+            (goal.Revision, _isFirst) = (answer.Revision, false);
+            return answer;
         }
-        catch (CommandFailure e) when (e.IsUnknownCall || TargetState.IsUnknownGoal(e.Message))
+        catch (CommandFailure e) when (e.ExitCode != ExitCodes.NotFound && !e.IsUnknownCall)
         {
-            _isEarlierCore = true;
-            session.Remark("note: the core has an earlier version, so this wait checks only what was asked for.");
+            await Task.Delay(PollInterval, session.Terminal.Time, cancellation);
+            return null;
         }
-        catch (CommandFailure e) when (e.ExitCode != ExitCodes.NotFound)
-        {
-            // An earlier core refuses every wait without a quorum, and a host must be able to shut down then.
-            _isEarlierCore = goal.Nodes?.Target == NodeTarget.Offline
-                && await WaitOption.TryStatusAsync(session, cancellation) is { Quorate: false };
-        }
-
-        await Task.Delay(PollInterval, session.Terminal.Time, cancellation);
-        return _isEarlierCore && await WaitOption.TryStatusAsync(session, cancellation) is { } status
-            ? TargetState.WithoutPlan(goal, status)
-            : null;
     }
 
     /// <summary>Returns what is in the way now; nothing if the server does not say so in time.</summary>

@@ -37,7 +37,7 @@ internal static class PlanView
             session.Remark($"not possible now: {obstacle}", Tone.Warning);
         }
 
-        // An earlier core heeds only the force of a checked call.
+        // Force overrides every obstacle to a supposed change, but not those of a checked call.
         return (session.IsForced && request.CheckedCase == GetPlanRequest.CheckedOneofCase.None)
             || (plan.Obstacles.Count == 0 && plan.Notices.All(notice => notice.Code != "refused"))
             ? ExitCodes.Ok

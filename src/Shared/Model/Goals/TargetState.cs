@@ -2,9 +2,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Model.Goals;
 
-/// <summary>
-/// What a status says about a goal. The server's wait begins with it, and against an earlier core it is all there is.
-/// </summary>
+/// <summary>What a status says about a goal. The server's wait begins with it.</summary>
 public static class TargetState
 {
     /// <summary>Tells whether the error of a <c>Wait</c> means that the core does not know the goal.</summary>

@@ -195,16 +195,4 @@ public class OutageTests
         var worst = seen.MaxBy(status => status.Health.Severity)!;
         Assert.True(worst.Health.Severity == Severity.Warning, $"{worst.Problems}");
     }
-
-    [Fact]
-    public async Task Wait_AgainstAnEarlierCore_PollsTheStatusAndSaysSo()
-    {
-        await using var cluster = await Office.AfterAsync();
-        cluster.Server.Answer<WaitRequest>(_ => cluster.Hosts.Call(new WaitRequest()));
-
-        var run = await cluster.RunAsync("move mail n2 --wait");
-
-        Assert.Equal((ExitCodes.Ok, "n2"), (run.ExitCode, cluster.Hosts.PlacesOf("mail")));
-        Assert.Contains("earlier version", run.Error, StringComparison.Ordinal);
-    }
 }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Failures;
-using Microkernel.Cli.Goals;
 using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
@@ -52,9 +51,13 @@ internal sealed class NodeRemoveCommand : ClusterCommand
     {
         var node = session.Value(_node);
         var status = await session.ReadStatusAsync("Asking for the status", cancellation);
-        var known = status.Nodes.FirstOrDefault(candidate => candidate.Name == node) ?? throw new CommandFailure(
-            ExitCodes.NotFound, $"There is no node {node}.",
-            $"There are {string.Join(", ", status.Nodes.Select(n => n.Name))}.");
+        if (status.Nodes.All(known => known.Name != node))
+        {
+            throw new CommandFailure(
+                ExitCodes.NotFound, $"There is no node {node}.",
+                $"There are {string.Join(", ", status.Nodes.Select(n => n.Name))}.");
+        }
+
         var references = NodeReferences.Of(
             node, await DeclaredObjects.ListAsync(session, null, cancellation)).Dependents;
         var request = new RemoveNodeRequest
@@ -108,46 +111,11 @@ internal sealed class NodeRemoveCommand : ClusterCommand
         {
             // The call was repeated after a change of the leader, which had done it.
         }
-        catch (CommandFailure e) when (e.IsUnknownCall)
-        {
-            await RemoveInStepsAsync(session, known, references, cancellation);
-        }
 
         session.Print(
             new RemoveNodeResponse(), [$"Node/{node}"],
             () => session.Out.WriteLine($"{node} is out of the cluster. Disable microkerneld and its drivers there."));
         return ExitCodes.Ok;
-    }
-
-    /// <summary>During an upgrade the leader may be one that cannot do it by itself.</summary>
-    private static async Task RemoveInStepsAsync(
-        CommandSession session, NodeStatus node, IReadOnlyCollection<V1.Object> references,
-        CancellationToken cancellation)
-    {
-        session.Remark(
-            $"A core of an earlier version cannot do it alone: if this command fails, repeat it, or run 'mkctl unstandby {node.Name}'.");
-        if (!node.Witness && node.IsPresent())
-        {
-            await NodeSwitch.Standby.SetAsync(session, node.Name, cancellation);
-            var goal = Goal.Of(NodeTarget.Standby, node.Name);
-            await new GoalTracker(session, $"Emptying {node.Name}", goal) { Waits = true }
-                .FinishAsync(revision: 0, cancellation);
-        }
-
-        if (references.Count > 0)
-        {
-            var request = new DeleteRequest { Objects = { references.Select(o => o.Reference()) } };
-            await session.CallAsync(
-                $"Deleting {references.Count} objects",
-                (invoker, options) => new ObjectService.ObjectServiceClient(invoker).DeleteAsync(request, options),
-                cancellation);
-        }
-
-        await session.CallAsync(
-            $"Taking {node.Name} out",
-            (invoker, options) => new IdentityService.IdentityServiceClient(invoker)
-                .LeaveAsync(new LeaveRequest { Node = node.Name }, options),
-            cancellation);
     }
 
     private bool IsWanted(CommandSession session, string node, IReadOnlyCollection<V1.Object> references)
