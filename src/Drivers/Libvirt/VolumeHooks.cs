@@ -48,7 +48,7 @@ internal sealed class VolumeHooks(string folder)
     /// <summary>Returns the device beneath DRBD that has this host's copy of a volume. It must only be read.</summary>
     public string CopyOf(string volume) =>
         new FileInfo(PathOf(volume, "copy")).LinkTarget is null
-            ? throw new ResourceActionException($"{volume} does not run here, or its driver is older than 0.4.0")
+            ? throw new ResourceActionException($"{volume} does not run here")
             : File.ResolveLinkTarget(PathOf(volume, "copy"), returnFinalTarget: true)!.FullName;
 
     /// <summary>Whether a volume for guests runs on this host.</summary>

@@ -25,7 +25,6 @@ public sealed class FenceHandlerTests : IDisposable
     [InlineData("exit 0", 4, Spare)]
     [InlineData("exit 3", 1, Spare)]
     [InlineData("exit 7", 1, Spare)]
-    [InlineData("case $* in *--unless-stopped*) exit 2;; esac", 7, Spare + "\n" + Fence)]
     public async Task Promotion_WithoutThePeer_FencesItUnlessItIsStopped(string mkctl, int answer, string asked)
     {
         var resource = Resource("n1", "n2");
@@ -157,11 +156,6 @@ public sealed class FenceHandlerTests : IDisposable
 
         Assert.Equal((1, Fence), (await RunAsync(Resource("n1", "n2"), mkctl), Asked()));
     }
-
-    [Fact]
-    public async Task Request_ThroughAnEarlierMkctl_DoesWithoutTheExpiry() => Assert.Equal(
-        (7, Fence + "\n" + Insist),
-        (await RunAsync(Resource("n1", "n2"), "case $* in *--expires) exit 2;; esac"), Asked()));
 
     [Fact]
     public async Task SeveralPeers_OneIsLost_ThatOneIsFenced()

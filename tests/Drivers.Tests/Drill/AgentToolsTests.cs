@@ -21,7 +21,7 @@ public sealed class AgentToolsTests
     }
 
     [Fact]
-    public void Standby_WithAnOlderSidecar_LacksNothing() =>
+    public void Standby_WithoutTheAgent_LacksNoneOfItsTools() =>
         Assert.Empty(Comparison.MissingTools(With("curl"), new HostFact()));
 
     private static HostFact With(string programs)

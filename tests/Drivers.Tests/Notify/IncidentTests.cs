@@ -348,7 +348,7 @@ public sealed class IncidentTests
     public void Quorum_IsLostAndComesBack_IsOneMessageAndOneWithTheOutageSinceTheStop()
     {
         _night.LosesQuorum("a", "c").Pass(60).Happens("QuorumLost", Severity.Critical, "b")
-            .Happens("OperationStarted", Severity.Info, "web", "operation", "stop", "stop web: no quorum").Pass(20);
+            .StopsWebForLostQuorum().Pass(20);
         Assert.Equal(["CRITICAL: MK-QUORUM-LOST of office"], _night.Subjects);
 
         _night.HasQuorum().Loses("a").Pass(1).Fences("a").Pass(600);

@@ -87,6 +87,13 @@ internal sealed class Night
         return this;
     }
 
+    public Night StopsWebForLostQuorum()
+    {
+        Happens("OperationStarted", Severity.Info, "web", "operation", "stop");
+        _events[^1].Facts["cause"] = "quorum-lost";
+        return this;
+    }
+
     public Night Has(string code, Severity severity, string about)
     {
         Status.Problems.Add(new Problem

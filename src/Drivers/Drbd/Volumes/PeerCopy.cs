@@ -1,4 +1,3 @@
-using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Pools;
 
@@ -10,7 +9,7 @@ internal sealed class PeerCopy(IEnumerable<NodeFacts> nodes, string peer)
     public static PeerCopy Of(DrbdResource resource) =>
         new(resource.Nodes, resource.Spec.PeersOf(resource.Node).Single().Node);
 
-    /// <summary>The attribute of a driver that erases new space, and waits for a volume's first content.</summary>
+    /// <summary>The attribute without which a driver of 0.4.0 on the other host fills no new volume.</summary>
     public static AttributeChange Erases(string pool) => new() { Name = $"erases:{pool}", Value = "true" };
 
     /// <summary>The attribute of a pool without its disk: "disk", then the volumes that it vouches for.</summary>
@@ -24,16 +23,6 @@ internal sealed class PeerCopy(IEnumerable<NodeFacts> nodes, string peer)
 
     /// <summary>Whether the peer has lost its disk, and knows that it had no write which this host lacks.</summary>
     public bool VouchesFor(VolumeSpec volume) => IsGone(volume) && LossOf(volume.Pool).Skip(1).Contains(volume.Name);
-
-    public bool IsErasing(string pool) => Reported(Erases(pool).Name) is not null;
-
-    public void RequireErasing(string pool)
-    {
-        if (!IsErasing(pool))
-        {
-            throw new ResourceActionException($"it is filled once {peer} has a DRBD driver newer than 0.2.0");
-        }
-    }
 
     /// <summary>Returns the size for a new copy. Space beyond the peer's would be neither erased nor copied.</summary>
     /// <returns>Null if the peer does not report its pool.</returns>

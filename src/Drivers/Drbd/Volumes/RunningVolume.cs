@@ -249,11 +249,8 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
                 _copyMiB = sizeMiB;
                 break;
             // DRBD takes only as much as both copies have, and each has erased that.
-            case VolumeTask.GrowDevice when peer.IsErasing(poolName):
-                await DrbdParts.Drbdadm.RunAsync(ended, "--", "--assume-clean", "resize", name);
-                break;
             case VolumeTask.GrowDevice:
-                await DrbdParts.Drbdadm.RunAsync(ended, "resize", name);
+                await DrbdParts.Drbdadm.RunAsync(ended, "--", "--assume-clean", "resize", name);
                 break;
             case VolumeTask.GrowFileSystem:
                 await Resize2fs.RunAsync(ended, DeviceOf(resource));

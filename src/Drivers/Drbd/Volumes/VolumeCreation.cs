@@ -73,11 +73,6 @@ internal sealed class VolumeCreation(string name, DrbdParts parts, IDriverSessio
         if (step is CreationStep.Begin or CreationStep.BeginAlone or CreationStep.Repeat)
         {
             Last = CreationStep.Wait;
-            if (tasks.State.ReachesADisk)
-            {
-                PeerCopy.Of(resource).RequireErasing(tasks.Volume.Pool);
-            }
-
             var content = await FirstContent.PrepareAsync(tasks.Volume, tasks.DeviceMiB, ended);
             progress("0 erasing");
             if (step != CreationStep.Repeat)

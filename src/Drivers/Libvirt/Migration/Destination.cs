@@ -17,7 +17,7 @@ internal sealed class Destination(string peer, GuestSpec guest, IDriverSession s
 
     private readonly Tunnel _tunnel = new();
 
-    /// <param name="memory">The address to propose for a <see cref="MemoryChannel"/>, which 0.3.0 ignores.</param>
+    /// <param name="memory">The address to propose for a <see cref="MemoryChannel"/>.</param>
     /// <param name="timeout">Of the migration.</param>
     /// <param name="deadline">Fires at that timeout.</param>
     public async Task<Connections> ConnectAsync(IPAddress? memory, TimeSpan timeout, CancellationToken deadline)

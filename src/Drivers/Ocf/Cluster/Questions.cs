@@ -61,21 +61,19 @@ internal sealed class Questions : IDisposable
             return "";
         }
 
-        var deadline = DateTime.UtcNow + Patience;
         _core ??= DriverSocketChannel.Open(_session.CoreSocket);
         try
         {
             var taken = _attributes.Taken;
             var facts = new FactsService.FactsServiceClient(_core).GetFacts(
-                new() { Driver = "ocf", WithResources = withResources }, deadline: deadline);
+                new() { Driver = "ocf", WithResources = withResources }, deadline: DateTime.UtcNow + Patience);
             // A core that has just started does not know what its predecessor has stored.
             facts.AttributesTaken = Math.Max(facts.AttributesTaken, taken);
             return string.Concat(LinesOf(facts).Where(line => !line.Contains('\n')).Select(line => line + '\n'));
         }
-        catch (RpcException e)
+        catch (RpcException)
         {
-            var isRefused = e.StatusCode is StatusCode.Unimplemented or StatusCode.PermissionDenied;
-            return isRefused && QuorumQuestion.IsConfirmed(_core, deadline) ? "quorate\n" : "";
+            return "";
         }
     }
 

@@ -12,9 +12,6 @@ namespace Microkernel.Drivers.Ocf;
 /// </summary>
 internal sealed class ReportedAttributes : IDisposable
 {
-    /// <summary>How names begin that have one value for all nodes.</summary>
-    private const string ClusterPrefix = "cluster:";
-
     private readonly string _folder;
     private readonly IStatePublisher _state;
     private readonly IDriverSession _session;
@@ -22,7 +19,6 @@ internal sealed class ReportedAttributes : IDisposable
     private readonly Dictionary<string, ulong> _known = [];
     private readonly List<AttributeChange> _changes = [];
     private readonly FileSystemWatcher _watcher;
-    private IReadOnlyList<string> _nodes = [];
     private ulong _taken;
 
     public ReportedAttributes(string folder, IStatePublisher state, IDriverSession session)
@@ -63,14 +59,13 @@ internal sealed class ReportedAttributes : IDisposable
         }
     }
 
-    /// <summary>Takes in which nodes there are, and up to which change the cluster has what was set here.</summary>
+    /// <summary>Takes in up to which change the cluster has what was set here.</summary>
     /// <returns>The last change that the cluster has, as far as anybody told since the host booted.</returns>
     public ulong Settle(IReadOnlyList<NodeFacts> nodes)
     {
         var taken = nodes.FirstOrDefault(node => node.Name == _session.Node)?.AttributesTaken ?? 0;
         lock (_lock)
         {
-            _nodes = [.. nodes.Select(node => node.Name)];
             if (taken <= _taken)
             {
                 return _taken;
@@ -104,10 +99,7 @@ internal sealed class ReportedAttributes : IDisposable
             foreach (var (path, change) in found.ToList())
             {
                 _known[path] = change.Number;
-                foreach (var one in ForEachNode(change))
-                {
-                    Tell(one);
-                }
+                Tell(change);
             }
         }
     }
@@ -138,23 +130,6 @@ internal sealed class ReportedAttributes : IDisposable
         }
 
         return change;
-    }
-
-    /// <summary>
-    /// A core sets what is of all nodes on all of them; an older one does so only where it is told of each.
-    /// </summary>
-    private IEnumerable<AttributeChange> ForEachNode(AttributeChange change)
-    {
-        yield return change;
-        if (!change.Name.StartsWith(ClusterPrefix, StringComparison.Ordinal))
-        {
-            yield break;
-        }
-
-        foreach (var node in _nodes.Where(node => node != _session.Node))
-        {
-            yield return new AttributeChange(change) { Node = node };
-        }
     }
 
     private void Tell(AttributeChange change)

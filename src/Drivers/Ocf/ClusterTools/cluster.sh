@@ -8,7 +8,7 @@
 #   questions/PID.KIND  asks the driver for the present state, with the KIND nodes or resources; gone when it is answered
 #   answer.KIND       like the facts, but nodes may be unclean, with "cluster NAME VALUE", and with "resource NAME AGENT",
 #                     "meta RESOURCE NAME VALUE", "parameter RESOURCE NAME VALUE" and "state RESOURCE NODE STATE". It is
-#                     empty if the core does not answer, and "quorate" if an older core has confirmed only that.
+#                     empty if the core does not answer.
 state=${MICROKERNEL_OCF_STATE:-/run/microkernel/ocf}
 self=${OCF_RESKEY_CRM_meta_on_node-}
 facts=${MICROKERNEL_OCF_FACTS-}
@@ -58,13 +58,11 @@ ask() {
     fi
     case $known in
     taken*) self=${self:-$(fact cluster self)}; return ;;
-    quorate) quorum=1 ;;
-    *) quorum=0 ;;
     esac
     [ -n "$facts" ] || fail $NOT_CONNECTED "the cluster does not answer: this takes root, a running core, and an OCF resource"
     known=$(
         cat "$facts" 2>/dev/null
-        echo "cluster quorum $quorum"
+        echo "cluster quorum 0"
         echo "resource $OCF_RESOURCE_INSTANCE ocf:$OCF_RESOURCE_PROVIDER:$OCF_RESOURCE_TYPE"
         echo "meta $OCF_RESOURCE_INSTANCE promotable ${OCF_RESKEY_CRM_meta_promotable-}"
         echo "meta $OCF_RESOURCE_INSTANCE globally-unique ${OCF_RESKEY_CRM_meta_globally_unique-}"

@@ -47,7 +47,7 @@ internal sealed class Comparison(string source, string target, bool mayBeProvide
             : difference;
     }
 
-    /// <summary>The programs that an agent finds only on the source. An older sidecar reports none at all.</summary>
+    /// <summary>The programs that an agent finds only on the source. None where the agent itself is missing.</summary>
     public static IEnumerable<string> MissingTools(HostFact here, HostFact there) =>
         there.Traits.TryGetValue(Traits.Tools, out var present)
             ? here.Trait(Traits.Tools).Split(',', StringSplitOptions.RemoveEmptyEntries).Except(present.Split(','))

@@ -8,7 +8,7 @@ internal static class Contents
     /// <summary>Says how they differ, as "differs in User="; null where nothing differs that has a meaning.</summary>
     public static string? Difference(HostFact here, HostFact there)
     {
-        // A sidecar of an earlier version gives only the digest of the whole.
+        // Of a file that is not read as settings, there is only the digest of the whole.
         if (!here.Traits.ContainsKey(Traits.Settings) || !there.Traits.ContainsKey(Traits.Settings))
         {
             return here.Digest.Length > 0 && here.Digest != there.Digest ? "differs" : null;

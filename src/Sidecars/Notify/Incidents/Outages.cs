@@ -185,9 +185,7 @@ internal static class Outages
     private static bool IsAcute(Incident incident) =>
         incident.DueSince is not null || incident is { Reported: Severity.Critical, Settled: false };
 
-    /// <summary>Events that a core before 0.3 recorded have only the message.</summary>
-    private static bool IsForLostQuorum(Event happened) => happened.Facts.GetValueOrDefault("cause") == "quorum-lost"
-        || happened.Message.EndsWith("no quorum", StringComparison.Ordinal);
+    private static bool IsForLostQuorum(Event happened) => happened.Facts.GetValueOrDefault("cause") == "quorum-lost";
 
     private static string? OperationOf(Event happened) => happened.Facts.GetValueOrDefault("operation");
 

@@ -225,10 +225,8 @@ public sealed class ClusterToolsTests : IDisposable
         var ended = await ActAsync("crm_attribute -n primary -v n1; crm_attribute -t crm_config -n primary -G");
 
         Assert.Equal("scope=crm_config  name=primary value=n1", ended.Output);
-        // A core that does not know such attributes is told of each node.
-        Assert.Equal(["", "n2", "n3"], ended.Attributes.Select(change => change.Node));
-        Assert.All(ended.Attributes, change => Assert.Equal(
-            ("cluster:primary", "n1", true), (change.Name, change.Value, change.Lasting)));
+        var change = Assert.Single(ended.Attributes);
+        Assert.Equal(("cluster:primary", "", "n1", true), (change.Name, change.Node, change.Value, change.Lasting));
     }
 
     [Theory]

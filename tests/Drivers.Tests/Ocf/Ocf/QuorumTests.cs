@@ -13,33 +13,28 @@ public sealed class QuorumTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(StatusCode.OK, StatusCode.OK, true, "1")]
-    [InlineData(StatusCode.OK, StatusCode.OK, false, "0")]
-    [InlineData(StatusCode.Unimplemented, StatusCode.OK, true, "1")]
-    [InlineData(StatusCode.Unimplemented, StatusCode.OK, false, "0")]
-    [InlineData(StatusCode.PermissionDenied, StatusCode.OK, true, "1")]
-    [InlineData(StatusCode.PermissionDenied, StatusCode.PermissionDenied, true, "0")]
-    [InlineData(StatusCode.Unavailable, StatusCode.Unavailable, true, "0")]
-    public async Task CrmNode_ReportsAQuorum_OnlyIfTheCoreConfirmsIt(
-        StatusCode facts, StatusCode status, bool quorate, string expected) =>
-        Assert.Equal(expected, await AskAsync("crm_node -q", new(facts, quorate), new(status, quorate)));
+    [InlineData(StatusCode.OK, true, "1")]
+    [InlineData(StatusCode.OK, false, "0")]
+    [InlineData(StatusCode.PermissionDenied, true, "0")]
+    [InlineData(StatusCode.Unavailable, true, "0")]
+    public async Task CrmNode_ReportsAQuorum_OnlyIfTheCoreConfirmsIt(StatusCode facts, bool quorate, string expected) =>
+        Assert.Equal(expected, await AskAsync("crm_node -q", new(facts, quorate)));
 
     [Fact]
     public async Task CrmMon_ForANodeThatIsLostAndNotFenced_SaysUnclean() => Assert.Equal("n2", await AskAsync(
         """crm_mon -X | grep 'unclean="true"' | cut -d '"' -f 2""",
-        new(StatusCode.OK, false), new(StatusCode.OK, false)));
+        new(StatusCode.OK, false)));
 
-    private static async Task<string> AskAsync(string script, Facts facts, ClusterStatus status)
+    private static async Task<string> AskAsync(string script, Facts facts)
     {
         using var folder = new TestFolder();
         var socket = folder.File("core.sock");
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(
             kestrel => kestrel.ListenUnixSocket(socket, listen => listen.Protocols = HttpProtocols.Http2));
-        builder.Services.AddSingleton(facts).AddSingleton(status).AddGrpc();
+        builder.Services.AddSingleton(facts).AddGrpc();
         await using var core = builder.Build();
         core.MapGrpcService<Facts>();
-        core.MapGrpcService<ClusterStatus>();
         await core.StartAsync(Cancel);
 
         folder.Script("resource.d/test/asks", "#!/bin/sh\n" + script);
@@ -61,11 +56,5 @@ public sealed class QuorumTests
                 Quorate = quorate,
                 Hosts = { new HostFacts { Name = "n1", Online = true }, new HostFacts { Name = "n2", Unclean = true } },
             });
-    }
-
-    private sealed class ClusterStatus(StatusCode code, bool quorate) : V1.ClusterService.ClusterServiceBase
-    {
-        public override Task<V1.GetStatusResponse> GetStatus(V1.GetStatusRequest request, ServerCallContext context) =>
-            Answer(code, new V1.GetStatusResponse { Cluster = "c", Quorate = quorate, Voters = 2 });
     }
 }

@@ -16,7 +16,7 @@ internal static class PostgresHost
         {
             fact.Traits["missing"] = File.Exists(Survey)
                 ? "the package patroni"
-                : "the package microkernel-etcd-gateway, 0.4.0 or later";
+                : "the package microkernel-etcd-gateway";
             return fact;
         }
 
