@@ -99,7 +99,7 @@ internal sealed class NodeUpgradeCommand : ClusterCommand
             (invoker, options) => new ObjectService.ObjectServiceClient(invoker).ListAsync(new ListRequest(), options),
             cancellation);
         var status = await session.ReadStatusAsync("Reading", cancellation);
-        UpgradeNotes.CheckSettings(listed.Objects);
+        UpgradeNotes.CheckVersions(status);
         foreach (var note in UpgradeNotes.Of(listed.Objects, status))
         {
             session.Remark(note);

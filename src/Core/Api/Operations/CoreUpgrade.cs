@@ -6,6 +6,7 @@ using Microkernel.Kernel.Drivers;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 
@@ -48,9 +49,10 @@ internal sealed partial class CoreUpgrade(
         {
             var path = program.Length == 0 ? ProgramReplacement.OwnPath : program;
             var version = await kernel.OffloadAsync(() => CheckProgramAsync(path, ct));
-            if (Downgrade.Obstacle(tracker.Current, version) is { } obstacle)
+            if (SupportedVersions.IsTooOld(version))
             {
-                throw CallErrors.Precondition(obstacle);
+                throw CallErrors.Precondition(
+                    $"{path} is version {version}, and a running cluster goes back only to {SupportedVersions.Oldest}");
             }
 
             CheckQuorum();

@@ -58,6 +58,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         RingFault = new("MK-RING-FAULT", Severity.Warning),
         Heartbeat = new("MK-HEARTBEAT", Severity.Warning),
         DiskFull = new("MK-DISK-FULL", Severity.Critical),
+        OldCore = new("MK-OLD-CORE", Severity.Critical),
         StartsAtBoot = new("MK-STARTS-AT-BOOT", Severity.Warning),
         Drill = new("MK-DRILL", Severity.Warning),
         DrillWarning = new("MK-DRILL-WARNING", Severity.Warning),
@@ -88,7 +89,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Planner, ActionRefused, ClaimKept, SameService, Internal,
         CannotJoin, FenceWithdrawn, NodeSuspect, LargeFrames, NearMiss,
         InTransition, ResourceDegraded, ResourceUnknown, NodeUnhealthy, NodeUnknown, Undeclared, DriverUnwell,
-        Backup, Superseded, FileDiffers, OldLibraries,
+        Backup, Superseded, FileDiffers, OldLibraries, OldCore,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>

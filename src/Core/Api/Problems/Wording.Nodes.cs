@@ -155,6 +155,11 @@ internal static partial class Wording
             $"The core of {node} had an internal error in {controllers}.",
             "It keeps running and tries again. Its log has the details; please report them: mkctl report");
 
+    public static Problem OldCore(string node, string version) =>
+        ProblemKind.OldCore.About("Node", node,
+            $"{node} runs version {version}, which cannot work with this one: resources may fail to start or move.",
+            $"Stop microkerneld on {node}, and upgrade its packages.");
+
     public static Problem DiskFull(string node) =>
         ProblemKind.DiskFull.About("Node", node,
             $"The disk of the data directory on {node} is nearly full: its core ends when it can write no more.",

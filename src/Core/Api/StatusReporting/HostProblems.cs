@@ -25,6 +25,11 @@ internal static class HostProblems
                 problems.Add(Wording.Internal(node, report.InternalErrors));
             }
 
+            if (SupportedVersions.IsTooOld(report.Version))
+            {
+                problems.Add(Wording.OldCore(node, report.Version));
+            }
+
             if (report.DiskFull)
             {
                 problems.Add(Wording.DiskFull(node));

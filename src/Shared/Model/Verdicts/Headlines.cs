@@ -71,6 +71,7 @@ public static class Headlines
         ["MK-NODE-UNCLEAN"] = "% is lost and not yet fenced",
         ["MK-NODE-UNHEALTHY"] = "% is not healthy",
         ["MK-NODE-UNKNOWN"] = "% is in an unknown state",
+        ["MK-OLD-CORE"] = "The core of % is too old",
         ["MK-PATHS-MISSING"] = "% has lost a path",
         ["MK-PATRONI-MEMBER"] = "A member of % needs attention",
         ["MK-PLANNER"] = "The planner fails",
