@@ -112,7 +112,7 @@ lab-test: deps publish build ## Test on virtual machines, for hours; ONLY=NAME r
 	@programs=$$(packaging/dist) && MICROKERNEL_PROGRAMS=$$programs $(MACHINE_TESTS) --explicit on \
 		$(if $(ONLY),--filter-method "*$(ONLY)*")
 
-released: deps-runner ## Upgrade running clusters of the released versions, which are built first; some minutes.
+released: deps-runner ## Open each release's data, and upgrade a running cluster of the last one; some minutes.
 	@tests/run released released-programs
 
 released-names: ## Write down what users of the released VERSION=COMMIT rely on (tests/Released).

@@ -27,7 +27,7 @@ internal sealed class ReleasedStack(string version, bool ownPrograms) : WebStack
     public static void InstallCurrentPrograms(ClusterNode node) =>
         File.WriteAllText(Path.Combine(node.Host.Home, Upgraded), "");
 
-    /// <summary>Resumes as a reader does. Today's cores number the same events differently.</summary>
+    /// <summary>Resumes as a reader does.</summary>
     public static async Task<IReadOnlyList<V1.Event>> EventsAfterAsync(Cluster cluster, long sequence) =>
         EventsJson.Parse(await cluster[Scenario.Observer].DoAsync("events", "--after", $"{sequence}", "-o", "json"));
 
@@ -58,8 +58,7 @@ internal sealed class ReleasedStack(string version, bool ownPrograms) : WebStack
         await Lab.TurnOnAsync(Cancellation);
     }
 
-    public override Task StartAsync() =>
-        StaleLeaderRecord.WaitAsync(Cluster, () => Cluster.WaitUntilFormedAsync(Scenario.Observer));
+    public override Task StartAsync() => Cluster.WaitUntilFormedAsync(Scenario.Observer);
 
     /// <summary>Writes the settings under which the data was recorded.</summary>
     private void WriteSettings()

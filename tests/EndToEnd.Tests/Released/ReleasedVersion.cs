@@ -7,7 +7,7 @@ internal static class ReleasedVersion
 {
     public const string Latest = "0729c8b6";
 
-    /// <summary>Gets the names of all versions.</summary>
+    /// <summary>Gets the versions whose names are listed, because their programs must keep working.</summary>
     public static IEnumerable<string> All =>
         Directory.EnumerateFiles(Data, "commands.txt", SearchOption.AllDirectories)
             .Select(file => Path.GetFileName(Path.GetDirectoryName(file))!).Order(StringComparer.Ordinal);

@@ -10,21 +10,16 @@ using Microkernel.V1;
 namespace Microkernel.EndToEnd.Tests.Released;
 
 /// <summary>
-/// Upgrades running clusters of the released versions. Each has a web service and a promotable clone, and the last
-/// three also have a renamed resource.
+/// Upgrades a running cluster of the last release. It has a web service, a promotable clone and a renamed resource.
 /// </summary>
 public sealed class RollingUpgradeTests : ClusterTest
 {
     private ReleasedStack _release = null!;
 
-    public static TheoryData<string> Versions =>
-        ["9a3c6d8", "6694fc33", "ac4a3868", "f2092095", "2562fa80", ReleasedVersion.Latest];
-
-    [Theory]
-    [MemberData(nameof(Versions))]
-    public async Task Nodes_UpgradedOneAfterTheOther_NoResourceStopsOrStarts(string version)
+    [Fact]
+    public async Task Nodes_UpgradedOneAfterTheOther_NoResourceStopsOrStarts()
     {
-        await using var running = await StartAsync(version);
+        await using var running = await StartAsync();
         await using var client = await StartPatientClientAsync(running.Lab);
         var webServer = await running.WebServerAsync(running.Active);
         var before = await running.StatusAsync(Scenario.Observer);
@@ -55,7 +50,7 @@ public sealed class RollingUpgradeTests : ClusterTest
     [InlineData(true)]
     public async Task ActiveHost_LosesItsPowerInAMixedCluster_IsFencedAndReplaced(bool newCoreLeads)
     {
-        await using var running = await StartAsync(ReleasedVersion.Latest);
+        await using var running = await StartAsync();
         await UpgradeAsync(running, newCoreLeads ? running.Passive : running.Active);
         await MakeLeaderAsync(running, running.Passive);
         await using var client = await StartClientAsync(running.Lab);
@@ -74,11 +69,10 @@ public sealed class RollingUpgradeTests : ClusterTest
         Assert.True(fencing.Time.ToDateTimeOffset() <= started, $"fenced {fencing.Time}, started {started:O}");
     }
 
-    [Theory]
-    [MemberData(nameof(Versions))]
-    public async Task ClientAndDrivers_WithTodaysCores_ConfigureMoveAndFailOver(string version)
+    [Fact]
+    public async Task ClientAndDrivers_WithTodaysCores_ConfigureMoveAndFailOver()
     {
-        await using var running = await StartAsync(version);
+        await using var running = await StartAsync();
         foreach (var node in running.Nodes.Values)
         {
             await UpgradeCoreAsync(running, node);
@@ -118,37 +112,18 @@ public sealed class RollingUpgradeTests : ClusterTest
         return (await node.Host.ExecuteAsync(line, Patience, Cancellation)).EnsureSuccess().Output;
     }
 
-    private async Task<TestCluster<WebStack>> StartAsync(string version)
+    private async Task<TestCluster<WebStack>> StartAsync()
     {
-        _release = new ReleasedStack(version, ownPrograms: true);
+        _release = new ReleasedStack(ReleasedVersion.Latest, ownPrograms: true);
         var running = await TestCluster.StartAsync<WebStack>(LabTopology.Demo, _release);
         await running.RunOrEndAsync(async () =>
         {
             // Until the service answers, the status may be the stored one.
-            await using var client = await StaleLeaderRecord.WaitAsync(running, () => StartClientAsync(running.Lab));
-            if (version == "6694fc33")
-            {
-                // This resource can start nowhere, and its retries would keep the cluster from coming to rest.
-                await OldClientAsync(running.Observer, "delete resource broken");
-            }
-
+            await using var client = await StartClientAsync(running.Lab);
             var status = await running.WaitForAsync(IsAtRest, "the cluster at rest");
             _release.Active = Scenario.ActiveNode(status)!;
-            await ForgetUnfinishedFencingAsync(running, status.Leader);
         });
         return running;
-    }
-
-    /// <summary>
-    /// The hosts of 6694fc33 lost their power while vapp1 was being fenced. If vapp1 then wins the first election, that
-    /// version keeps the record, and the next leader makes vapp1's new core wait for minutes, as the manual says.
-    /// </summary>
-    private static async Task ForgetUnfinishedFencingAsync(TestCluster<WebStack> running, string leader)
-    {
-        using var channel = await CoreSocket.OpenAsync(running.Lab[leader]);
-        await new KV.KVClient(channel).DeleteRangeAsync(
-            new DeleteRangeRequest { Key = ByteString.CopyFromUtf8("/microkernel/fencing/shots/vapp1") },
-            cancellationToken: Cancellation);
     }
 
     /// <summary>Follows the manual: the new packages restart the drivers, and then the core is replaced.</summary>

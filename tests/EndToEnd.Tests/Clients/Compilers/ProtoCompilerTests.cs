@@ -6,7 +6,7 @@ namespace Microkernel.Clients.Tests.Compilers;
 /// </summary>
 public sealed class ProtoCompilerTests : IDisposable
 {
-    private const string Released = "9a3c6d8";
+    private const string Released = "0729c8b6";
 
     private const string Public = "$(find microkernel/v1 microkernel/driver etcdserverpb mvccpb -name '*.proto')";
 

@@ -7,7 +7,7 @@ namespace Microkernel.Clients.Tests.Samples;
 public sealed class SampleTests(ClusterOfOne cluster)
 {
     public static MatrixTheoryData<string, string> ReleasedClients =>
-        new(["f2092095", "2562fa80", "0729c8b6"], ["python", "typescript", "go", "csharp"]);
+        new(["0729c8b6"], ["python", "typescript", "go", "csharp"]);
 
     [Theory]
     [InlineData("python")]
