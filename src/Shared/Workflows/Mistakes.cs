@@ -1,3 +1,4 @@
+using Microkernel.Driver;
 using Microkernel.V1;
 
 namespace Microkernel.Workflows;
@@ -8,6 +9,10 @@ public static class Mistakes
     /// <summary>The value is null where it is missing, or must not be shown.</summary>
     public static MistakeException Invalid(string field, string? value, string expected) => Of(
         RecipeMistakeKind.Invalid, field, value is null ? $"expected {expected}" : $"'{value}': expected {expected}");
+
+    /// <exception cref="MistakeException">The text is no size.</exception>
+    public static string CheckSize(string field, string text) =>
+        AgentSize.ParseMiB(text) is null ? throw Invalid(field, text, AgentSize.Expected) : text;
 
     public static MistakeException NotFound(string field, string message, string remedy) =>
         Of(RecipeMistakeKind.NotFound, field, message, remedy);

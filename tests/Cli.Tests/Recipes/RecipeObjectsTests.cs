@@ -90,7 +90,7 @@ public class RecipeObjectsTests
     {
         var dataMiB = PoolContents.InExtents(AgentSize.ParseMiB(size)!.Value);
 
-        Assert.Equal(dataMiB + PoolContents.MetadataMiB(dataMiB), Pool.FootprintOf(SizeText.ParseMiB(size)!.Value));
+        Assert.Equal(dataMiB + PoolContents.MetadataMiB(dataMiB), Pool.FootprintOf(AgentSize.ParseMiB(size)!.Value));
     }
 
     internal static string[] ArgumentsOf(string comment) =>

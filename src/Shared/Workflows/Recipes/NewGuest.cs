@@ -88,7 +88,7 @@ internal static class NewGuest
     private static void Check(GuestRecipe recipe)
     {
         Storage.CheckName(recipe.Name);
-        SizeText.Check("memory", recipe.Memory);
+        Mistakes.CheckSize("memory", recipe.Memory);
         if (recipe.Disks.Count == 0)
         {
             throw Mistakes.Invalid("disks", null, "at least one disk");
@@ -96,7 +96,7 @@ internal static class NewGuest
 
         foreach (var (index, disk) in recipe.Disks.Index())
         {
-            SizeText.Check($"disks[{index}].size", disk.Size);
+            Mistakes.CheckSize($"disks[{index}].size", disk.Size);
         }
 
         if (recipe is { HasCpus: true, Cpus: < 1 or > CpusMax })

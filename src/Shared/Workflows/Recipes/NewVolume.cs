@@ -33,7 +33,7 @@ internal static class NewVolume
 
     private static Dictionary<string, string> ParametersOf(VolumeRecipe recipe)
     {
-        var size = SizeText.Check("size", recipe.Size);
+        var size = Mistakes.CheckSize("size", recipe.Size);
         var parameters = new Dictionary<string, string> { ["pool"] = recipe.Pool, ["size"] = size };
         if (recipe.HasDirectory)
         {

@@ -1,3 +1,4 @@
+using Microkernel.Driver;
 using Microkernel.Model;
 using Microkernel.Model.Goals;
 using Microkernel.V1;
@@ -10,7 +11,7 @@ internal static class StorageChanges
 {
     public static V1.Object[] Grow(GrownVolumeRecipe recipe, Storage storage)
     {
-        var sizeMiB = SizeText.ParseMiB(recipe.Size) ?? throw Mistakes.Invalid("size", recipe.Size, SizeText.Expected);
+        var sizeMiB = AgentSize.ParseMiB(recipe.Size) ?? throw Mistakes.Invalid("size", recipe.Size, AgentSize.Expected);
         var volume = storage.Find("volume", StorageObjects.VolumeAgent, recipe.Name, "name").Clone();
         var pool = storage.PoolNamed(Storage.PoolOf(volume));
         var allocatedMiB = pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(recipe.Name));
@@ -29,7 +30,7 @@ internal static class StorageChanges
     public static V1.Object[] AddDisk(AddedDiskRecipe recipe, Storage storage)
     {
         var name = recipe.Guest;
-        var disk = GuestObjects.Disk(recipe.Pool, SizeText.Check("size", recipe.Size));
+        var disk = GuestObjects.Disk(recipe.Pool, Mistakes.CheckSize("size", recipe.Size));
         var guest = storage.Find("guest", GuestObjects.Agent, name, "guest").Clone();
         if (storage.Status.Of([name]).Any(resource => resource.Nodes.Count > 0))
         {

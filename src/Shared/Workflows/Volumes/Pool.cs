@@ -1,3 +1,4 @@
+using Microkernel.Driver;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -95,8 +96,8 @@ public sealed record Pool(V1.Object Declared, GetStatusResponse Status)
             {
                 throw Mistakes.Refused(
                     field,
-                    $"The pool {Name} has {SizeText.Format(half.Free)} free on {node}, which is "
-                        + $"{SizeText.Format(needed - half.Free)} too little",
+                    $"The pool {Name} has {AgentSize.Format(half.Free)} free on {node}, which is "
+                        + $"{AgentSize.Format(needed - half.Free)} too little",
                     "Choose a smaller size, or see 'mkctl volume list' for what takes the space.");
             }
         }

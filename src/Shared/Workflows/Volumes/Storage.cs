@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Microkernel.Driver;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -27,7 +28,7 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
     }
 
     public static long SizeOf(Object volume) =>
-        SizeText.ParseMiB(volume.Resource.Parameters.GetValueOrDefault("size")) ?? 0;
+        AgentSize.ParseMiB(volume.Resource.Parameters.GetValueOrDefault("size")) ?? 0;
 
     public static string PoolOf(Object volume) => volume.Resource.Parameters.GetValueOrDefault("pool") ?? "";
 

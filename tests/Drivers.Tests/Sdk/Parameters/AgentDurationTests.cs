@@ -9,6 +9,7 @@ public sealed class AgentDurationTests
     [InlineData("5min", 300_000)]
     [InlineData("1500ms", 1500)]
     [InlineData("2MSEC", 2)]
+    [InlineData("0.5s", 500)]
     public void TryParse_Time_IsItsLength(string text, int milliseconds)
     {
         Assert.True(AgentDuration.TryParse(text, out var value));

@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Output;
+using Microkernel.Driver;
 using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
@@ -18,7 +19,7 @@ internal static class Listing
         var items = new List<Value>();
         foreach (var row in rows)
         {
-            table.Add([.. row.Select(cell => cell is long size ? SizeText.Format(size) : $"{cell ?? "-"}")]);
+            table.Add([.. row.Select(cell => cell is long size ? AgentSize.Format(size) : $"{cell ?? "-"}")]);
             items.Add(Value.ForStruct(new Struct { Fields = { fields.Zip(row.Select(ValueOf)).ToDictionary() } }));
         }
 

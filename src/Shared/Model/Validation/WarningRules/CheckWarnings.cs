@@ -29,7 +29,6 @@ internal static class CheckWarnings
         }
     }
 
-    // Agents read a bare number as seconds.
     private static TimeSpan? TimeoutOf(ResourceSpec check) => check.Parameters.TryGetValue("timeout", out var text)
-        && (DurationText.TryParse(text, out var time) || DurationText.TryParse($"{text}s", out time)) ? time : null;
+        && Driver.AgentDuration.TryParse(text, out var time) ? time : null;
 }
