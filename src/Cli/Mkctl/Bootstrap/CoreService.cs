@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Microkernel.Driver;
 
 namespace Microkernel.Cli.Bootstrap;
 
@@ -6,7 +6,8 @@ namespace Microkernel.Cli.Bootstrap;
 internal static class CoreService
 {
     private const string Unit = "microkerneld.service";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
+
+    public static HostTool Systemctl { get; } = new("systemctl", "systemd", TimeSpan.FromSeconds(90));
 
     /// <summary>Starts the service now and at each boot; returns what the user has to do where there is none.</summary>
     /// <param name="configurationFile">Settings of the core.</param>
@@ -27,19 +28,14 @@ internal static class CoreService
             return byHand;
         }
 
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        deadline.CancelAfter(Patience);
-        using var process = Process.Start(new ProcessStartInfo("systemctl", ["enable", "--now", Unit])
+        try
         {
-            RedirectStandardError = true,
-        });
-        if (process is null)
-        {
-            return byHand;
+            await Systemctl.RunAsync(cancellation, "enable", "--now", Unit);
+            return null;
         }
-
-        var error = await process.StandardError.ReadToEndAsync(deadline.Token);
-        await process.WaitForExitAsync(deadline.Token);
-        return process.ExitCode == 0 ? null : $"{byHand} (systemctl: {error.Trim().ReplaceLineEndings(" ")})";
+        catch (ResourceActionException e)
+        {
+            return $"{byHand} ({e.Message})";
+        }
     }
 }

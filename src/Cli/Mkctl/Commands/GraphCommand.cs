@@ -1,10 +1,9 @@
 using System.CommandLine;
-using System.ComponentModel;
-using System.Diagnostics;
 using System.Text;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Plans;
+using Microkernel.Linux;
 using Microkernel.Replay;
 using Microkernel.V1;
 
@@ -13,7 +12,7 @@ namespace Microkernel.Cli.Commands;
 /// <summary><c>mkctl graph</c>: draws a transition.</summary>
 internal sealed class GraphCommand : ClusterCommand
 {
-    private const string Program = "dot";
+    private const int NotFound = 127, PictureBytesMax = 256 << 20;
     private static readonly TimeSpan DrawingTimeout = TimeSpan.FromSeconds(60);
 
     private readonly CibInput _input = new();
@@ -77,30 +76,22 @@ internal sealed class GraphCommand : ClusterCommand
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(DrawingTimeout);
-        try
+        var environment = ToolEnvironment.Create();
+        environment["PATH"] = System.Environment.GetEnvironmentVariable("PATH") ?? ToolEnvironment.SearchPath;
+        var run = new ToolRun
         {
-            using var process = Process.Start(new ProcessStartInfo(Program, ["-Tsvg"])
-            {
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-            })!;
-            var output = process.StandardOutput.ReadToEndAsync(limit.Token);
-            await process.StandardInput.WriteAsync(dot.AsMemory(), limit.Token);
-            process.StandardInput.Close();
-            try
-            {
-                return await output;
-            }
-            catch (OperationCanceledException)
-            {
-                process.Kill(entireProcessTree: true);
-                throw;
-            }
-        }
-        catch (Win32Exception)
-        {
-            throw new CommandFailure(ExitCodes.Failed, "Graphviz' dot is not installed here.",
-                "Install the package graphviz, or leave out --svg and draw the DOT elsewhere.");
-        }
+            Path = "/usr/bin/env",
+            Arguments = ["dot", "-Tsvg"],
+            Environment = environment,
+            Input = dot,
+            SeparateOutput = true,
+            StandardOutputLimit = PictureBytesMax,
+        };
+        var result = await Tool.RunAsync(run, limit.Token);
+        cancellation.ThrowIfCancellationRequested();
+        return result is { ExitCode: 0, StandardOutputCut: false } ? result.StandardOutput : throw new CommandFailure(
+            ExitCodes.Failed,
+            result.ExitCode == NotFound ? "Graphviz' dot is not installed here." : $"Graphviz' dot {result.Ending}.",
+            "Install the package graphviz, or leave out --svg and draw the DOT elsewhere.");
     }
 }

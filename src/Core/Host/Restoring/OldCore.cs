@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.Sockets;
 using Etcdserverpb;
 using Grpc.Core;
@@ -32,8 +31,12 @@ internal sealed class OldCore(CoreOptions options, string? settingsFile, TimePro
 
         if (IsService)
         {
-            using var systemctl = Process.Start("systemctl", ["stop", "microkerneld.service"]);
-            await systemctl.WaitForExitAsync();
+            var stop = await Tool.RunAsync(
+                new() { Path = "/usr/bin/env", Arguments = ["systemctl", "stop", "microkerneld.service"] }, default);
+            if (stop.ExitCode != 0 && UnixSocket.IsServed(options.Socket))
+            {
+                throw new IOException($"systemctl did not stop the core: {stop.Output}");
+            }
         }
 
         if (UnixSocket.IsServed(options.Socket))

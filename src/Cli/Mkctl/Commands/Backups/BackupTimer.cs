@@ -1,5 +1,5 @@
-using System.Diagnostics;
 using Microkernel.Cli.Bootstrap;
+using Microkernel.Driver;
 
 namespace Microkernel.Cli.Commands.Backups;
 
@@ -18,8 +18,14 @@ internal static class BackupTimer
             return false;
         }
 
-        using var systemctl = Process.Start("systemctl", [on ? "enable" : "disable", "--now", "--quiet", Unit]);
-        await systemctl.WaitForExitAsync(cancellation);
-        return systemctl.ExitCode == 0;
+        try
+        {
+            await CoreService.Systemctl.RunAsync(cancellation, on ? "enable" : "disable", "--now", Unit);
+            return true;
+        }
+        catch (ResourceActionException)
+        {
+            return false;
+        }
     }
 }

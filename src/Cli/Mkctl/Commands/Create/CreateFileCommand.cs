@@ -89,7 +89,7 @@ internal sealed class CreateFileCommand : CreateCommand
         }
 
         var declared = there
-            ?? new V1.Object { Metadata = Named(name), File = await NewAsync(session, source, cancellation) };
+            ?? new V1.Object { Metadata = Named(name), File = New(session, source) };
         var file = declared.File;
         (file.Path, file.Owner, file.Group, file.Mode) = (
             session.Value(_path) ?? file.Path, session.Value(_owner) ?? file.Owner, session.Value(_group) ?? file.Group,
@@ -110,7 +110,7 @@ internal sealed class CreateFileCommand : CreateCommand
         return [declared];
     }
 
-    private async Task<FileSpec> NewAsync(CommandSession session, LocalFile source, CancellationToken cancellation)
+    private FileSpec New(CommandSession session, LocalFile source)
     {
         var path = session.Value(_path) ?? (source.Mode is not null && Path.IsPathRooted(source.Path)
             ? Path.GetFullPath(source.Path)
@@ -121,7 +121,7 @@ internal sealed class CreateFileCommand : CreateCommand
         var isInPlace = source.Mode is not null && Path.GetFullPath(source.Path) == path;
         if (isInPlace)
         {
-            (file.Owner, file.Group) = await source.OwnersAsync(cancellation);
+            (file.Owner, file.Group) = source.Owners();
         }
 
         if (source.Mode is { } mode && (isInPlace || !session.Value(_secret)))

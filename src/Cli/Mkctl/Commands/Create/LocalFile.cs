@@ -1,6 +1,5 @@
-using System.ComponentModel;
-using System.Diagnostics;
 using Microkernel.Cli.Failures;
+using Microkernel.Linux;
 using Microkernel.Model;
 
 namespace Microkernel.Cli.Commands.Create;
@@ -38,28 +37,9 @@ internal sealed record LocalFile(string Path, byte[] Content, UnixFileMode? Mode
 
     /// <summary>Returns its user and group: by name, since numbers differ between hosts; empty for root.</summary>
     /// <exception cref="CommandFailure">They cannot be found out.</exception>
-    public async Task<(string Owner, string Group)> OwnersAsync(CancellationToken cancellation)
-    {
-        var answer = string.Empty;
-        try
-        {
-            using var stat = Process.Start(new ProcessStartInfo("stat",
-                ["-L", "-c", "%U:%u:%G:%g", "--", Path])
-            { RedirectStandardOutput = true })!;
-            answer = await stat.StandardOutput.ReadToEndAsync(cancellation);
-        }
-        catch (Win32Exception)
-        {
-            // Reported below.
-        }
-
-        return answer.TrimEnd().Split(':') is [var user, var userId, var group, var groupId]
-            ? (NameOf(user, userId), NameOf(group, groupId))
-            : throw new CommandFailure(
-                ExitCodes.Failed, $"stat does not say who owns {Path}.",
-                "Install coreutils, or take --from a copy with --path and --owner.");
-
-        static string NameOf(string name, string number) =>
-            number == "0" ? string.Empty : name == "UNKNOWN" ? number : name;
-    }
+    public (string Owner, string Group) Owners() => Inode.At(Path) is { } inode
+        ? (inode.Owner == 0 ? string.Empty : AccountNames.OfUser(inode.Owner),
+            inode.Group == 0 ? string.Empty : AccountNames.OfGroup(inode.Group))
+        : throw new CommandFailure(
+            ExitCodes.Failed, $"The owner of {Path} cannot be read.", "Take --from a copy with --path and --owner.");
 }

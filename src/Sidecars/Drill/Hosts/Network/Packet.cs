@@ -58,13 +58,9 @@ internal sealed record Packet(string Family, string Protocol, string State)
         return value is null ? null : condition.Values.Any(pattern => Fits(value, pattern)) != condition.IsNegated;
     }
 
-    public static bool IsWithin(IPAddress address, IPAddress network, int bits)
-    {
-        var ours = network.GetAddressBytes();
-        var theirs = address.GetAddressBytes();
-        return ours.Length == theirs.Length && Enumerable.Range(0, Math.Min(bits, ours.Length * 8))
-            .All(bit => ((ours[bit / 8] ^ theirs[bit / 8]) & (0x80 >> (bit % 8))) == 0);
-    }
+    public static bool IsWithin(IPAddress address, IPAddress network, int bits) =>
+        address.AddressFamily == network.AddressFamily
+        && new IPNetwork(network, Math.Min(bits, 8 * network.GetAddressBytes().Length)).Contains(address);
 
     private static bool Fits(string value, string pattern)
     {
