@@ -28,10 +28,11 @@ public static class SavedState
                 return Decode(expanded);
             }
 
-            var newest = Archives.FilesIn(expanded, string.Empty).Select(f => TextEncoding.ToUtf8(f.Content).Content)
-                .Where(c => FormatDetector.Detect(c) == ImportFormat.Cib)
-                .Select(c => (Text: Decode(c), Root: XmlTreeReader.Read(c))).OrderByDescending(c => VersionOf(c.Root))
-                .Select(c => c.Text).FirstOrDefault();
+            var newest = Archives.FilesIn(expanded, string.Empty)
+                .Select(f => (File: f, Text: TextEncoding.ToUtf8(f.Content).Content))
+                .Where(c => FormatDetector.Detect(c.Text) == ImportFormat.Cib)
+                .OrderByDescending(c => VersionOf(XmlTreeReader.Read(c.Text)))
+                .Select(c => Decode(c.File.Content)).FirstOrDefault();
             return newest ?? throw new FormatException("There is no CIB in the archive.");
         }
         catch (Exception e) when (e is InvalidDataException or DamagedSourceException)
@@ -62,9 +63,20 @@ public static class SavedState
 
     private static string Decode(ReadOnlyMemory<byte> content)
     {
-        var text = TextEncoding.ToUtf8(content).Content.Span;
-        return (System.Text.Unicode.Utf8.IsValid(text) ? Encoding.UTF8 : Encoding.Latin1).GetString(text)
-            .TrimStart('\uFEFF');
+        var (text, _, hasBadBytes) = TextEncoding.ToUtf8(content);
+        try
+        {
+            if (hasBadBytes)
+            {
+                TextEncoding.RefuseBadBytes(XmlTreeReader.Read(text));
+            }
+        }
+        catch (DamagedSourceException e)
+        {
+            throw new FormatException($"Line {e.Line}: {e.Message}", e);
+        }
+
+        return Encoding.UTF8.GetString(text.Span);
     }
 
     private static (long, long, long) VersionOf(SourceElement root)

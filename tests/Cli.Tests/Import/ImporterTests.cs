@@ -55,6 +55,31 @@ public class ImporterTests
     }
 
     [Theory]
+    [InlineData("# für\nprimitive a ocf:pacemaker:Dummy params state=/für\n")]
+    [InlineData("# für\npcs resource create a ocf:pacemaker:Dummy state='/a #für'\n")]
+    [InlineData("<cluster name=\"x\"><!-- für -->\n<clusternodes><clusternode name=\"für\"/></clusternodes></cluster>")]
+    public void Import_Latin1InAValue_NamesTheLineAndTheEncoding(string text)
+    {
+        var entry = Assert.Single(Importer.Import(Encoding.Latin1.GetBytes(text), "c").Report);
+
+        Assert.Equal((ImportSeverity.Error, 2), (entry.Severity, entry.Line));
+        Assert.Contains("not UTF-8", entry.Outcome, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("iso-8859-1", "# für\nprimitive a ocf:pacemaker:Dummy\n")]
+    [InlineData("iso-8859-1", "pcs resource create a ocf:pacemaker:Dummy state='/#a' # für\n")]
+    [InlineData("utf-8", "pcs resource create a ocf:pacemaker:Dummy state=/für\n")]
+    [InlineData("utf-16BE", "primitive a ocf:pacemaker:Dummy params state=/für\n")]
+    public void Import_WithAByteOrderMarkOrLatin1InAComment_IsRead(string encodingName, string text)
+    {
+        var encoding = Encoding.GetEncoding(encodingName);
+        byte[] content = [.. encoding.Preamble, .. encoding.GetBytes(text)];
+
+        Assert.Single(Importer.Import(content, "c").Objects, one => one.Resource is not null);
+    }
+
+    [Theory]
     [InlineData("\u001B[32mprimitive\u001B[0m a ocf:pacemaker:Dummy\n")]
     [InlineData("primitive\u00A0a ocf:pacemaker:Dummy\n")]
     [InlineData("node n1\rprimitive a ocf:pacemaker:Dummy\r")]

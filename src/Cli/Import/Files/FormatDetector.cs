@@ -11,7 +11,7 @@ internal static partial class FormatDetector
     private const int LookAt = 64 * 1024;
 
     // What may stand before the name of a program: other commands, a wrapper as sudo, and its folder.
-    private const string Command = @"^\uFEFF?([^#\n""']{0,200}([;&|{]|\b(do|then|else))[ \t]*|[ \t]*)"
+    private const string Command = @"^([^#\n""']{0,200}([;&|{]|\b(do|then|else))[ \t]*|[ \t]*)"
         + @"((?!echo)\$?\w+[ \t]+((-\w+[ \t]+(\w+[ \t]+)?){1,3}|\d+[ \t]+)?)?(/\S*/)?";
     private const string CrmDeclaration = @"(primitive|colocation|order|group)[ \t]";
     private const string CrmDocument = @".*\n([^<\n]*\n){0,100}?[ \t]*" + CrmDeclaration;
@@ -136,7 +136,7 @@ internal static partial class FormatDetector
     /// <summary>Returns the first line that is neither empty nor a comment; null when there is none.</summary>
     public static string? FirstLine(ReadOnlyMemory<byte> content)
     {
-        var text = Encoding.UTF8.GetString(content.Span[..Math.Min(content.Length, LookAt)]).TrimStart('\uFEFF');
+        var text = Encoding.UTF8.GetString(content.Span[..Math.Min(content.Length, LookAt)]);
         foreach (var raw in text.AsSpan().EnumerateLines())
         {
             var line = raw.Trim();

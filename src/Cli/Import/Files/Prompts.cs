@@ -17,7 +17,7 @@ internal static partial class Prompts
             return content;
         }
 
-        var lines = Encoding.UTF8.GetString(content.Span).TrimStart('\uFEFF').Split('\n');
+        var lines = Encoding.UTF8.GetString(content.Span).Split('\n');
         var (typed, printed) = (new StringBuilder(), new StringBuilder());
         var continues = false;
         foreach (var line in lines)

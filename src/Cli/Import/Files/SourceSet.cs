@@ -107,7 +107,7 @@ internal static class SourceSet
             return null;
         }
 
-        var (content, note) = TextEncoding.ToUtf8(input.Content);
+        var (content, note, hasBadBytes) = TextEncoding.ToUtf8(input.Content);
         content = Prompts.Remove(content);
         var format = context.Options.Format != ImportFormat.Unknown
             ? context.Options.Format : FormatDetector.Detect(content, file.Name);
@@ -120,6 +120,11 @@ internal static class SourceSet
         try
         {
             var root = SourceFormats.Get(format).Read(content, file);
+            if (hasBadBytes)
+            {
+                TextEncoding.RefuseBadBytes(root);
+            }
+
             fencing.Read(file.Path, content);
             if (note is not null)
             {

@@ -1,42 +1,60 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using System.Text.Unicode;
+using Microkernel.Import.Sources;
 
 namespace Microkernel.Import.Files;
 
-/// <summary>Turns the content of a file into UTF-8, whatever wrote it: PowerShell's UTF-16, or an editor's old code
-/// page.</summary>
+/// <summary>Turns a file into UTF-8. Only a byte order mark or XML's declaration names another encoding.</summary>
 internal static partial class TextEncoding
 {
-    private const int LookAt = 4096;
+    private const char BadByte = '\uFFFD';
 
-    /// <summary>
-    /// Returns the content as UTF-8, and what to tell of that; null where it was UTF-8, or cannot be seen.
-    /// </summary>
-    public static (ReadOnlyMemory<byte> Content, string? Note) ToUtf8(ReadOnlyMemory<byte> content)
+    /// <summary>Returns the content without a byte order mark; a binary file stays as it is.</summary>
+    /// <returns>The content, a note for the report, and whether it needs <see cref="RefuseBadBytes"/>.</returns>
+    public static (ReadOnlyMemory<byte> Content, string? Note, bool HasBadBytes) ToUtf8(ReadOnlyMemory<byte> content)
     {
-        if (Wide(content.Span) is { } wide)
+        var isWide = content.Span is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..];
+        if ((!isWide && content.Span.Contains((byte)0)) || DeclaredIn(content.Span) is not { } declared)
         {
-            var text = wide.GetString(content.Span).TrimStart('\uFEFF');
-            return (ToUtf8(text), null);
+            return (content, null, false);
         }
 
-        if (content.Span.Contains((byte)0))
+        using var reader = new StreamReader(
+            new MemoryStream(content.ToArray()), declared, detectEncodingFromByteOrderMarks: true);
+        var text = reader.ReadToEnd();
+        return (ToUtf8(Plain(text)), NoteOnQuotes(text), text.Contains(BadByte) && !Utf8.IsValid(content.Span));
+    }
+
+    /// <summary>A byte that could not be decoded does no harm in a comment, but would change a name or value.</summary>
+    /// <exception cref="DamagedSourceException">It is outside a comment.</exception>
+    public static void RefuseBadBytes(SourceElement element)
+    {
+        Refuse(element.Name + element.Label, element.Line, element.Column);
+        foreach (var attribute in element.Attributes)
         {
-            return (content, null);
+            Refuse(attribute.Name + attribute.Value, attribute.Line, attribute.Column);
         }
 
-        if (System.Text.Unicode.Utf8.IsValid(content.Span))
+        // A script is one text, with its comments.
+        foreach (var (index, line) in element.Text.Split('\n').Index())
         {
-            return (Plain(content), NoteOnQuotes(content));
+            Refuse(ShellComment().Replace(line, "$1"), element.Line + index, 1);
         }
 
-        if (Declaration().IsMatch(Encoding.Latin1.GetString(content.Span[..Math.Min(content.Length, 200)])))
+        foreach (var child in element.Children)
         {
-            return (content, null);
+            RefuseBadBytes(child);
         }
 
-        return (Plain(Encoding.UTF8.GetBytes(Encoding.Latin1.GetString(content.Span))),
-            "it is not UTF-8 and was read as ISO 8859-1: check any names with non-ASCII letters");
+        static void Refuse(string text, int line, int column)
+        {
+            if (text.Contains(BadByte))
+            {
+                throw new DamagedSourceException(
+                    "A name or value is not UTF-8: convert the file, as with 'iconv -f latin1 -t utf-8'", line, column);
+            }
+        }
     }
 
     /// <summary>
@@ -46,52 +64,43 @@ internal static partial class TextEncoding
 
     // What is copied from a terminal or a web page has colours and no-break spaces in it; old editors end lines with CR
     // alone.
-    private static ReadOnlyMemory<byte> Plain(ReadOnlyMemory<byte> content)
+    private static string Plain(string text)
     {
-        var isOfCarriageReturns = content.Span.Contains((byte)'\r') && !content.Span.Contains((byte)'\n');
-        if (!isOfCarriageReturns && !content.Span.Contains((byte)0x1B) && content.Span.IndexOf("\u00A0"u8) < 0)
+        text = Colours().Replace(text, string.Empty);
+        if (text.Contains('\u00A0'))
         {
-            return content;
+            text = XmlRoot().IsMatch(text)
+                ? XmlValueOrNoBreakSpace().Replace(text, found => found.Value == "\u00A0" ? " " : found.Value)
+                : text.Replace('\u00A0', ' ');
         }
 
-        var text = Colours().Replace(Encoding.UTF8.GetString(content.Span), string.Empty);
-        text = XmlRoot().IsMatch(text)
-            ? XmlValueOrNoBreakSpace().Replace(text, found => found.Value == "\u00A0" ? " " : found.Value)
-            : text.Replace('\u00A0', ' ');
-        return Encoding.UTF8.GetBytes(isOfCarriageReturns ? text.Replace('\r', '\n') : text);
+        return text.Contains('\n') ? text : text.Replace('\r', '\n');
     }
 
-    private static string? NoteOnQuotes(ReadOnlyMemory<byte> content)
-    {
-        var text = System.Text.Ascii.IsValid(content.Span) ? "" : Encoding.UTF8.GetString(content.Span);
-        return TypographicQuote().Match(text) is { Success: true } found
+    private static string? NoteOnQuotes(string text) =>
+        !Ascii.IsValid(text) && TypographicQuote().Match(text) is { Success: true } found
             ? $"line {text.AsSpan(0, found.Index).Count('\n') + 1} has a typographic quote, which becomes a part of "
                 + "the value: if it was copied from a page, replace those with straight quotes"
             : null;
-    }
 
-    // By the mark at its beginning, else by the zeros that each letter of ASCII has beside it.
-    private static Encoding? Wide(ReadOnlySpan<byte> content)
+    /// <summary>Null for an encoding that .NET does not know, which the reader of XML then reports.</summary>
+    private static Encoding? DeclaredIn(ReadOnlySpan<byte> content)
     {
-        switch (content)
+        var declaration = Declaration().Match(Encoding.ASCII.GetString(content[..Math.Min(content.Length, 200)]));
+        try
         {
-            case [0xFF, 0xFE, ..]:
-                return Encoding.Unicode;
-            case [0xFE, 0xFF, ..]:
-                return Encoding.BigEndianUnicode;
+            // The others are ASCII and Unicode, and a declaration that can be read here is not in UTF-16.
+            var named = declaration.Success ? Encoding.GetEncoding(declaration.Groups[2].Value) : Encoding.UTF8;
+            return named.Equals(Encoding.Latin1) ? named : Encoding.UTF8;
         }
-
-        var (even, odd) = (0, 0);
-        var length = Math.Min(content.Length, LookAt) & ~1;
-        for (var i = 0; i < length; i += 2)
+        catch (Exception e) when (e is ArgumentException or NotSupportedException)
         {
-            even += content[i] == 0 ? 1 : 0;
-            odd += content[i + 1] == 0 ? 1 : 0;
+            return null;
         }
-
-        return length < 4 || even + odd < length * 3 / 8 ? null
-            : odd > 8 * even ? Encoding.Unicode : even > 8 * odd ? Encoding.BigEndianUnicode : null;
     }
+
+    [GeneratedRegex(@"^((?>[^""'#\\]|\\.|""[^""]*""|'[^']*'|(?<=\S)#)*)#.*")]
+    private static partial Regex ShellComment();
 
     [GeneratedRegex(@"^[^\S\n]*<(\?xml|cib|cluster|configuration|domain|resources)\b", RegexOptions.Multiline)]
     private static partial Regex XmlRoot();
@@ -106,6 +115,6 @@ internal static partial class TextEncoding
     [GeneratedRegex(@"\x1B\[[0-9;]*[A-Za-z]")]
     private static partial Regex Colours();
 
-    [GeneratedRegex("""^(\s*<\?xml[^>]*?)\s+encoding\s*=\s*["'][^"']*["']""")]
+    [GeneratedRegex("""^(\s*<\?xml[^>]*?)\s+encoding\s*=\s*["']([^"']*)["']""")]
     private static partial Regex Declaration();
 }

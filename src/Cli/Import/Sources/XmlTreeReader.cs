@@ -26,8 +26,8 @@ internal static class XmlTreeReader
     /// </summary>
     public static bool LooksLikeXml(ReadOnlyMemory<byte> content, params ReadOnlySpan<string> roots)
     {
-        var span = content.Span.TrimStart("\uFEFF"u8).TrimStart(" \t\r\n"u8);
-        if (span.StartsWith("<?xml"u8) || span.StartsWith("<!"u8) || span is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..])
+        var span = content.Span.TrimStart(" \t\r\n"u8);
+        if (span.StartsWith("<?xml"u8) || span.StartsWith("<!"u8))
         {
             return true;
         }

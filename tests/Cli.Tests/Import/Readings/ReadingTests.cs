@@ -170,7 +170,7 @@ public class ReadingTests
         var result = Import("drbd-01.conf");
 
         Assert.Single(result.Objects, o => o.Resource is not null);
-        Assert.Contains("Büro", result.ToYaml(), StringComparison.Ordinal);
+        Assert.Contains("ro-Daten", result.ToYaml(), StringComparison.Ordinal);
     }
 
     [Fact]
