@@ -8,6 +8,7 @@ from host_events import reboot
 from services.lab import Failure
 
 SOURCES = "/etc/apt/sources.list.d/microkernel.list"
+CORE = "/usr/sbin/microkerneld"
 POLICY = "/usr/sbin/policy-rc.d"
 
 
@@ -28,13 +29,15 @@ def keep_drivers(pair):
 
 def upgrade(pair, desk):
     """Follows docs/operator-guide/installing.md."""
+    # Where the old package has a link to its program, the path of the running core is not replaced.
+    program = f"--program {CORE}" if desk.succeeds(f"test -L {CORE}") else ""
     old = versions(pair)
     pair.do(desk, "mkctl backup /var/backups/before-upgrade.mkb")
     for host in desk, desk.other:
         pair.do(host, f"mv /root/today.list {SOURCES}; apt-get update; "
                       "apt-get install -qq -o Dpkg::Use-Pty=0 --only-upgrade 'microkernel*' mkctl")
-    pair.do(desk, "mkctl node upgrade --dry-run")
-    pair.do(desk, "mkctl node upgrade")
+    pair.do(desk, f"mkctl node upgrade --dry-run {program}")
+    pair.do(desk, f"mkctl node upgrade {program}")
     pair.let_monitors_run()
     if left := old & versions(pair):
         raise Failure(f"a core of {left.pop()} still runs")

@@ -46,5 +46,8 @@ public sealed class HeartbeatTopologyTests
 
     private static ClusterSnapshot Cluster(int count) => Enumerable.Range(1, count).Aggregate(
         ClusterSnapshot.Empty with { Leader = new LeaderRecord { Node = "n1" } },
-        (snapshot, id) => snapshot.Declare($"n{id}", found => found.Node = new NodeSpec { Id = (uint)id }));
+        (snapshot, id) => snapshot.Declare($"n{id}", found => found.Node = new NodeSpec { Id = (uint)id }) with
+        {
+            Reports = snapshot.Reports.SetItem($"n{id}", new NodeReport()),
+        });
 }

@@ -1,4 +1,3 @@
-using Grpc.Core;
 using Microkernel.Api.Objects;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Driver.V1;

@@ -17,6 +17,13 @@ public class HostProblemsTests
         Assert.Equal(("MK-DISK-FULL", Severity.Critical, "a"), (problem.Code, problem.Severity, problem.About.Name));
     }
 
+    [Fact]
+    public void Add_CoreFromBeforeThePreviousRelease_IsReported()
+    {
+        Assert.Equal("MK-OLD-CORE", Assert.Single(Find(new NodeReport { Version = "0.3.0" }, leader: "b")).Code);
+        Assert.Empty(Find(new NodeReport { Version = "0.4.0" }, leader: "b"));
+    }
+
     [Theory]
     [InlineData("Node: The clock of b is 2h ahead of that of a.", 7200, 0)]
     [InlineData("Node: The clock of a is 1m behind that of b.", 60, 70)]

@@ -8,7 +8,6 @@ using Microkernel.Api.Planning;
 using Microkernel.Kernel.Resources;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
-using Microkernel.Model.Agents;
 using Microkernel.Model.Validation;
 using Microkernel.Scheduling.Plans;
 using Microkernel.Store;

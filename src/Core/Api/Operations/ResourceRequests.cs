@@ -1,6 +1,5 @@
 using Etcdserverpb;
 using Google.Protobuf.WellKnownTypes;
-using Grpc.Core;
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Planning;

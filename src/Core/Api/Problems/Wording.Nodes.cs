@@ -158,7 +158,7 @@ internal static partial class Wording
     public static Problem OldCore(string node, string version) =>
         ProblemKind.OldCore.About("Node", node,
             $"{node} runs version {version}, which cannot work with this one: resources may fail to start or move.",
-            $"Stop microkerneld on {node}, and upgrade its packages.");
+            $"Run 'mkctl node down {node} --wait', stop microkerneld there, and upgrade its packages.");
 
     public static Problem DiskFull(string node) =>
         ProblemKind.DiskFull.About("Node", node,

@@ -2,7 +2,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Model.Verdicts;
 
-/// <summary>Reads the verdicts of a status. Where an earlier core gives none, they follow from the states.</summary>
+/// <summary>Reads the verdicts of a status. Until a core has judged it, they follow from the states.</summary>
 public static class StatusVerdicts
 {
     /// <summary>Returns the health of the cluster.</summary>

@@ -11,7 +11,8 @@ internal static class StorageChanges
 {
     public static V1.Object[] Grow(GrownVolumeRecipe recipe, Storage storage)
     {
-        var sizeMiB = AgentSize.ParseMiB(recipe.Size) ?? throw Mistakes.Invalid("size", recipe.Size, AgentSize.Expected);
+        var sizeMiB = AgentSize.ParseMiB(recipe.Size)
+            ?? throw Mistakes.Invalid("size", recipe.Size, AgentSize.Expected);
         var volume = storage.Find("volume", StorageObjects.VolumeAgent, recipe.Name, "name").Clone();
         var pool = storage.PoolNamed(Storage.PoolOf(volume));
         var allocatedMiB = pool.Nodes.Max(node => pool.On(node)?.Volumes.GetValueOrDefault(recipe.Name));

@@ -2,7 +2,6 @@ using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Output;
 using Microkernel.Driver;
-using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 
