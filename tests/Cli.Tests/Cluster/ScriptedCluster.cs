@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Model.Goals;
 using Microkernel.V1;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -87,9 +88,15 @@ public sealed class ScriptedCluster : IAsyncDisposable
         where T : IMessage
     {
         Requests.Enqueue(request);
-        return (_answers.GetValueOrDefault(request.GetType()) ?? Otherwise) is { } answer
+        return (_answers.GetValueOrDefault(request.GetType()) ?? Otherwise ?? WaitByStatus(request)) is { } answer
             ? Task.FromResult((T)answer(request))
             : throw new RpcException(
                 new Status(StatusCode.Unimplemented, $"{request.Descriptor.Name} is not scripted"));
     }
+
+    /// <summary>Answers a wait from the scripted status, as a core does that has no plan.</summary>
+    private Func<IMessage, IMessage>? WaitByStatus(IMessage request) =>
+        request is WaitRequest goal && _answers.TryGetValue(typeof(GetStatusRequest), out var status)
+            ? _ => TargetState.WithoutPlan(goal, (GetStatusResponse)status(new GetStatusRequest()))
+            : null;
 }

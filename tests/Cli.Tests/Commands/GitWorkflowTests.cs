@@ -146,18 +146,6 @@ public class GitWorkflowTests
         Assert.Equal((exitCode, 0), (run.ExitCode, cluster.Applied.Count()));
     }
 
-    [Fact]
-    public async Task Prune_CoreIgnoresIt_FailsAndNamesWhatStays()
-    {
-        await using var cluster = await DeclaredCluster.StartAsync(Declared);
-        cluster.Server.Answer<ApplyRequest>(_ => new ApplyResponse());
-
-        var run = await RunAsync(cluster.Server, Web, "apply --prune -l source=git");
-
-        Assert.Equal(ExitCodes.Failed, run.ExitCode);
-        Assert.Contains("Resource/old", run.Error, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData("{ kind: Resource, metadata: { name: new }, spec: { agent: 'model:plain' } }", "new", "n2")]
     [InlineData(

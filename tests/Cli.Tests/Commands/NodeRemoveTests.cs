@@ -45,14 +45,13 @@ public class NodeRemoveTests
 
             """,
             run.Error);
-        Assert.Empty(cluster.Server.Requests.OfType<SetStandbyRequest>());
+        Assert.Empty(cluster.Server.Requests.OfType<RemoveNodeRequest>());
     }
 
     [Fact]
     public async Task Remove_WithReferences_IsOneRequestThatTheClusterCarriesOut()
     {
         await using var cluster = await StartAsync();
-        cluster.Server.Answer<RemoveNodeRequest>(_ => new RemoveNodeResponse());
 
         var run = await cluster.RunAsync("node", "remove", "vapp2", "--with-references");
 
@@ -95,7 +94,7 @@ public class NodeRemoveTests
 
         Assert.Contains("FencingLevel/vapp2-1 refer to vapp2. Remove vapp2 and these? [y/N] ", run.Error,
             StringComparison.Ordinal);
-        Assert.Equal(removed, cluster.Server.Requests.OfType<LeaveRequest>().Any());
+        Assert.Equal(removed, cluster.Server.Requests.OfType<RemoveNodeRequest>().Any());
     }
 
     private static async Task<DeclaredCluster> StartAsync()
@@ -107,8 +106,7 @@ public class NodeRemoveTests
                 Quorate = true,
                 Nodes = { new NodeStatus { Name = "vapp2", State = NodeState.Online, Standby = true } },
             })
-            .Answer<SetStandbyRequest>(_ => new SetStandbyResponse())
-            .Answer<LeaveRequest>(_ => new LeaveResponse());
+            .Answer<RemoveNodeRequest>(_ => new RemoveNodeResponse());
         return cluster;
     }
 }
