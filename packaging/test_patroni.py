@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-sys.path.append(str(Path(__file__).parent / "patroni"))
+sys.path.append(str(Path(__file__).parent.parent / "src/Sidecars/EtcdGateway/Member"))
 
 from decisions import (MB, Disk, Streak, has_gone_back, has_missed_wal, last_used_timeline, may_be_replaced,
                        must_drop_slot, newest)
@@ -131,7 +131,7 @@ class TimelineTests(unittest.TestCase):
             wal.mkdir()
             for number, text in (8, ""), (9, "1 0/0"), (10, ""), (11, ""):
                 (wal / f"{number:08X}.history").write_text(text)
-            link.symlink_to(Path(__file__).resolve().parent / "patroni/guarded-postgres")
+            link.symlink_to(Path(__file__).resolve().parent.parent / "src/Sidecars/EtcdGateway/Member/guarded-postgres")
             Path(f"{link}.real").symlink_to("/bin/true")
             subprocess.run([link, "-D", folder, "--config-file=postgresql.conf"], check=True)
             self.assertEqual(["00000008", "00000009"], sorted(path.stem for path in wal.iterdir()))

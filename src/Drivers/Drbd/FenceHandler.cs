@@ -15,7 +15,7 @@ internal sealed class FenceHandler(string client, string folder, string dataFold
     /// <summary>Path of mkctl.</summary>
     public string Client => client;
 
-    /// <summary>Returns <c>packaging/drbd-fence-peer</c>, with what the driver knows of a resource.</summary>
+    /// <summary>Returns <c>src/Drivers/Drbd/fence-peer</c>, with what the driver knows of a resource.</summary>
     public string ScriptOf(DrbdResource resource)
     {
         using var script = new StreamReader(typeof(FenceHandler).Assembly.GetManifestResourceStream("fence-peer")!);

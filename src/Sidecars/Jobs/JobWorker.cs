@@ -1,5 +1,5 @@
 using Microkernel.Driver;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 using Microsoft.Extensions.Hosting;
 
 namespace Microkernel.Jobs;

@@ -1,8 +1,6 @@
 using Grpc.Core;
 using Microkernel.V1;
 using Microkernel.Workflows;
-using Microkernel.Workflows.Recipes;
-using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Jobs;
 

@@ -2,8 +2,6 @@ using Microkernel.Cli.Tests.Cluster;
 using Microkernel.Model;
 using Microkernel.V1;
 using Microkernel.Workflows;
-using Microkernel.Workflows.Recipes;
-using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Tests.Commands;
 

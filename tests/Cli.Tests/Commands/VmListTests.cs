@@ -1,7 +1,8 @@
 using Microkernel.Cli.Tests.Cluster;
 using Microkernel.Model;
+using Microkernel.Model.Reports;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Tests.Commands;
 

@@ -1,6 +1,6 @@
 using Microkernel.Cli.Tests.Cluster;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Tests.Commands;
 

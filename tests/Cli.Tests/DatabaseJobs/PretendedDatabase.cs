@@ -3,7 +3,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Tests.DatabaseJobs;
 

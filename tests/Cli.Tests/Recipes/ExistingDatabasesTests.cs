@@ -1,7 +1,6 @@
 using Grpc.Core;
 using Microkernel.V1;
 using Microkernel.Workflows;
-using Microkernel.Workflows.Recipes;
 
 namespace Microkernel.Cli.Tests.Recipes;
 

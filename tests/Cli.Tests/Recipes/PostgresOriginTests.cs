@@ -1,6 +1,5 @@
 using Microkernel.V1;
 using Microkernel.Workflows;
-using Microkernel.Workflows.Recipes;
 
 namespace Microkernel.Cli.Tests.Recipes;
 

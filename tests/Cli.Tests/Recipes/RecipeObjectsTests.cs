@@ -4,7 +4,7 @@ using Microkernel.Drivers.Drbd.Pools;
 using Microkernel.Manifests;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Tests.Recipes;
 

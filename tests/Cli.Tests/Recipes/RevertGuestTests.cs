@@ -1,8 +1,7 @@
 using Grpc.Core;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Jobs;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Tests.Recipes;
 

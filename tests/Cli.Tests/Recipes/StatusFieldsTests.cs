@@ -1,4 +1,5 @@
 using Microkernel.Model;
+using Microkernel.Model.Reports;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 

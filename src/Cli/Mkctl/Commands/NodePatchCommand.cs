@@ -4,7 +4,7 @@ using Microkernel.Cli.Drills;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Jobs;
 using Microkernel.V1;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 using Duration = Google.Protobuf.WellKnownTypes.Duration;
 
 namespace Microkernel.Cli.Commands;

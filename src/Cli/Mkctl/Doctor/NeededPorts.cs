@@ -1,4 +1,4 @@
-using Microkernel.Workflows.Recipes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Doctor;
 

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Jobs;
 

@@ -3,6 +3,7 @@ using Microkernel.Api.Calls;
 using Microkernel.Api.StatusReporting;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Reports;
 using Microkernel.V1;
 
 namespace Microkernel.Api.Services;

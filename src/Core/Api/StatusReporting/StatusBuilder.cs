@@ -14,6 +14,7 @@ using Microkernel.Kernel.State;
 using Microkernel.Kernel.Threading;
 using Microkernel.Kernel.Transitions;
 using Microkernel.Model;
+using Microkernel.Model.Reports;
 using Microkernel.Model.Verdicts;
 using Microkernel.Node.V1;
 using Microkernel.Scheduling.Plans;

@@ -1,3 +1,4 @@
+using Microkernel.Model.Reports;
 using Microkernel.V1;
 
 namespace Microkernel.Model.Goals;

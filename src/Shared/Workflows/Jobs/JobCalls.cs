@@ -1,9 +1,8 @@
 using Grpc.Core;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
 
-namespace Microkernel.Workflows.Jobs;
+namespace Microkernel.Workflows;
 
 /// <summary>The cluster's API as a job calls it. A call that fails throws an <see cref="RpcException"/>.</summary>
 public abstract class JobCalls

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.V1;
 
-namespace Microkernel.Workflows.Jobs;
+namespace Microkernel.Workflows;
 
 /// <summary>Lets a job use what recipes use to look at the cluster.</summary>
 internal sealed class JobReader(JobCalls calls) : IClusterReader

@@ -1,7 +1,7 @@
 using Grpc.Core;
 using Microkernel.V1;
 
-namespace Microkernel.Workflows.Jobs;
+namespace Microkernel.Workflows;
 
 /// <summary>Runs the stored jobs for as long as the core names this node as their runner.</summary>
 /// <param name="core">The API of this node's core.</param>

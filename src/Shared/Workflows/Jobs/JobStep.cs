@@ -1,6 +1,6 @@
 using Microkernel.V1;
 
-namespace Microkernel.Workflows.Jobs;
+namespace Microkernel.Workflows;
 
 /// <summary>How one attempt at a job's phase has ended.</summary>
 internal abstract record JobStep

@@ -2,7 +2,7 @@ using Grpc.Core;
 using Microkernel.Model;
 using Microkernel.V1;
 
-namespace Microkernel.Workflows.Jobs;
+namespace Microkernel.Workflows;
 
 /// <summary>Advances one job a step at a time, and keeps its time limits. The caller stores each result.</summary>
 public sealed class JobStepper(JobCalls calls, TimeProvider time)

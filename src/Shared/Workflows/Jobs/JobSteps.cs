@@ -2,7 +2,7 @@ using Microkernel.Model;
 using Microkernel.Model.Goals;
 using Microkernel.V1;
 
-namespace Microkernel.Workflows.Jobs;
+namespace Microkernel.Workflows;
 
 /// <summary>The phases of one kind of job.</summary>
 /// <remarks>

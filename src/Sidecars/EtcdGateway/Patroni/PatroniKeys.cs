@@ -8,7 +8,7 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
 {
     public const string Members = "members/";
 
-    /// <summary>The folders that packaging/patroni adds to Patroni's own.</summary>
+    /// <summary>The folders that src/Sidecars/EtcdGateway/Member adds to Patroni's own.</summary>
     public const string Keepers = "keepers/", Restarts = "restarts/", Copies = "copies/";
 
     /// <summary>It holds the leader key until the hosts have compared their copies.</summary>

@@ -5,7 +5,6 @@ using Microkernel.Driver.V1;
 using Microkernel.Model;
 using Microkernel.V1;
 using Microkernel.Workflows;
-using Microkernel.Workflows.Recipes;
 using Simulation.Cluster.Faults;
 using static Simulation.Cluster.Scenarios.Script;
 using Kind = Microkernel.V1.Object.SpecOneofCase;

@@ -124,7 +124,7 @@ internal static class DeadLinks
         return (primary, peer);
     }
 
-    /// <summary>What packaging/drbd-fence-peer does, until its host goes off or the link returns.</summary>
+    /// <summary>What src/Drivers/Drbd/fence-peer does, until its host goes off or the link returns.</summary>
     private static void RunHandler(
         ClusterWorld world, SimulatedHost primary, SimulatedHost peer,
         (SimulatedCore Core, Task<InstructResourceResponse>? Task)? answer)

@@ -6,7 +6,7 @@ using Microkernel.Kernel.State;
 using Microkernel.Manifests;
 using Microkernel.Store;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 using Simulation.Cluster.Administration;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Faults;

@@ -13,7 +13,7 @@ using Microkernel.Manifests;
 using Microkernel.Store;
 using Microkernel.Store.Etcd;
 using Microkernel.V1;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 using Microsoft.Extensions.Options;
 using Simulation.Cluster.Calls;
 using Simulation.Cluster.Hosts;

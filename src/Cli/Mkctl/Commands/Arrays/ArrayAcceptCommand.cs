@@ -5,7 +5,7 @@ using Microkernel.Cli.Jobs;
 using Microkernel.Md.V1;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Arrays;
 

@@ -6,7 +6,7 @@ using Microkernel.Cli.Jobs;
 using Microkernel.Cli.Plans;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Changes;
 

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Model;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Changes;
 

@@ -1,7 +1,7 @@
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.V1;
-using Microkernel.Workflows.Recipes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Create;
 

@@ -6,7 +6,7 @@ using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.Rpc;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Guests;
 

@@ -3,7 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Model;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Guests;
 

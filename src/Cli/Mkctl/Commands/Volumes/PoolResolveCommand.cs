@@ -4,8 +4,6 @@ using Microkernel.Cli.Failures;
 using Microkernel.Cli.Jobs;
 using Microkernel.V1;
 using Microkernel.Workflows;
-using Microkernel.Workflows.Jobs;
-using Microkernel.Workflows.Volumes;
 
 namespace Microkernel.Cli.Commands.Volumes;
 

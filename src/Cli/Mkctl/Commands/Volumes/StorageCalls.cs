@@ -4,7 +4,7 @@ using Microkernel.Cli.Failures;
 using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Volumes;
 

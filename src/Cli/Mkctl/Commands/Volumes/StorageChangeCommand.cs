@@ -2,7 +2,7 @@ using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Goals;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Volumes;
 

@@ -3,7 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Jobs;
 using Microkernel.V1;
-using Microkernel.Workflows.Jobs;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Volumes;
 

@@ -1,7 +1,7 @@
 using Microkernel.Cli.CommandLine;
 using Microkernel.Model;
 using Microkernel.V1;
-using Microkernel.Workflows.Volumes;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Volumes;
 

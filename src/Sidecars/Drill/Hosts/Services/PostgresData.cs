@@ -51,7 +51,7 @@ internal static partial class PostgresData
         .Where(process => Files.OfKernel($"{process}/comm") is "postgres" or "postmaster")
         .Select(process => Files.LinkTarget($"{process}/cwd")).OfType<string>();
 
-    /// <summary>packaging/patroni/adoption.py leaves this note.</summary>
+    /// <summary>src/Sidecars/EtcdGateway/Member/adoption.py leaves this note.</summary>
     private static bool WasAdopted(string folder) =>
         Files.Text($"{folder}/start.conf").StartsWith("# Its data has moved to ", StringComparison.Ordinal);
 

@@ -1,0 +1,39 @@
+using Microkernel.Model;
+using Microkernel.Model.Reports;
+using Microkernel.V1;
+
+namespace Microkernel.Workflows;
+
+/// <summary>The members of a database, as one status shows them.</summary>
+public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Gateway)
+{
+    public string Name => Gateway.Name;
+
+    public string? Primary => Gateway.Instances.FirstOrDefault(one => one.Promoted)?.Node;
+
+    public IEnumerable<string> Replicas => Gateway.Instances.Where(one => !one.Promoted).Select(one => one.Node);
+
+    /// <summary>Gets a replica that could take over now.</summary>
+    public InstanceStatus? Successor =>
+        Gateway.Instances.FirstOrDefault(one => one is { Promoted: false, PromotionScore: > 0 });
+
+    /// <summary>Gets why the members cannot restart in turn; null if they can.</summary>
+    public string? AgainstTurns =>
+        !Gateway.Managed ? $"{Name} is not managed"
+        : Primary is null ? $"{Name} has no primary"
+        : Gateway.Nodes.FirstOrDefault(node => Status.LastRestartOf(Name, node) is null) is { } silent
+            ? $"Patroni or its keeper does not answer on {silent}"
+        : null;
+
+    /// <summary>Gets what each member is doing, for people.</summary>
+    public string Details => string.Join("; ", Gateway.Instances.Select(one => $"{one.Node}: {one.Detail}"));
+
+    /// <summary>Returns null if no database has the name.</summary>
+    public static DatabaseMembers? Find(GetStatusResponse status, string name) =>
+        status.Resources.FirstOrDefault(one => one.Name == name && one.IsDatabase()) is { } gateway
+            ? new(status, gateway)
+            : null;
+
+    internal static MistakeException NotFound(string name) =>
+        Mistakes.NotFound("database", $"No database is named '{name}'", "See 'mkctl status'.");
+}

@@ -1,0 +1,68 @@
+using Microkernel.V1;
+
+namespace Microkernel.Workflows;
+
+/// <summary>Finds backups in a directory that the hosts may or may not share.</summary>
+public static class GuestBackups
+{
+    /// <summary>Returns each once, with a node that has it, the oldest first.</summary>
+    public static async Task<List<(string Node, GuestBackup Backup)>> ListAsync(
+        string directory, IEnumerable<string> nodes, IClusterReader cluster, CancellationToken cancellation)
+    {
+        var found = new List<(string Node, GuestBackup Backup)>();
+        await foreach (var answer in Task.WhenEach(nodes.Select(ListOnAsync)))
+        {
+            found.AddRange(await answer);
+            if (found.Exists(one => one.Backup.Path == directory.TrimEnd('/')))
+            {
+                // No host can have a newer one, so a mount that hangs on another need not be waited for.
+                break;
+            }
+        }
+
+        return [.. found.OrderBy(one => one.Backup.Time).ThenBy(one => one.Node).DistinctBy(one => one.Backup.Path)];
+
+        async Task<IEnumerable<(string, GuestBackup)>> ListOnAsync(string node)
+        {
+            var request = new ListGuestBackupsRequest { Node = node, Directory = directory };
+            var answer = await cluster.AskGuestHostAsync(
+                (driver, options) => driver.ListGuestBackupsAsync(request, options), cancellation)
+                ?? throw Mistakes.Refused("", $"The libvirt driver of {node} knows no backups", "Upgrade it.");
+            return answer.Backups.Select(backup => (node, backup));
+        }
+    }
+
+    /// <summary>Returns the backup at a path, or the newest in a guest's directory, a verified one if any is.</summary>
+    /// <exception cref="MistakeException">There is none, or there are those of several guests.</exception>
+    public static async Task<(string Node, GuestBackup Backup)> FindAsync(
+        string path, Pool pool, IClusterReader cluster, CancellationToken cancellation)
+    {
+        if (!path.StartsWith('/'))
+        {
+            throw Mistakes.Invalid("backup", path, "an absolute path");
+        }
+
+        var found = await ListAsync(path, pool.Serving, cluster, cancellation);
+        var withoutDisk = pool.Running.Except(pool.Serving);
+        if (found is [] && await ListAsync(path, withoutDisk, cluster, cancellation) is [.., var far])
+        {
+            throw Mistakes.Refused(
+                "backup", $"Only {far.Node} has that backup, and its disk of {pool.Name} is missing",
+                $"Copy {far.Backup.Path} to {string.Join(" or ", pool.Serving)}, and name the copy.");
+        }
+
+        return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
+        {
+            [] => throw Mistakes.NotFound(
+                "backup", $"No host of {pool.Name} has a complete backup in {path}", "See 'mkctl vm backups'."),
+            [_] when found.DistinctBy(one => one.Backup.Guest).Count() == 1 =>
+                found.LastOrDefault(one => one.Backup.Verified, found[^1]),
+            var several => throw Mistakes.Refused(
+                "backup", $"{path} has the backups of several guests", "Name one guest's directory.", several),
+        };
+    }
+
+    /// <summary>Keeps a new guest's retention away from the backups of an earlier guest of its name.</summary>
+    public static void BeginSeries(Dictionary<string, string> parameters, GetStatusResponse now) =>
+        parameters["backup-series"] = $"since-{now.Time?.ToDateTime():s}Z";
+}
