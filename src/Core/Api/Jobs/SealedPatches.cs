@@ -26,12 +26,17 @@ internal static class SealedPatches
 
     public static Job Open(this SecretVault vault, Job job)
     {
+        if (job.Spec.Patch?.Command is not [var text])
+        {
+            return job;
+        }
+
         try
         {
-            return job.Spec.Patch?.Command is [var text] && vault.Open(Name, $"{job.Id}", text) is var clear
-                && clear != text
-                ? new Job(job) { Spec = { Patch = PatchJob.Parser.ParseFrom(ByteString.FromBase64(clear)) } }
-                : job;
+            var clear = vault.Open(Name, $"{job.Id}", text);
+            return clear == text
+                ? job
+                : new Job(job) { Spec = { Patch = PatchJob.Parser.ParseFrom(ByteString.FromBase64(clear)) } };
         }
         catch (RpcException)
         {

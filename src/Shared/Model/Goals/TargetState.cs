@@ -5,9 +5,6 @@ namespace Microkernel.Model.Goals;
 /// <summary>What a status says about a goal. The server's wait begins with it.</summary>
 public static class TargetState
 {
-    /// <summary>Tells whether the error of a <c>Wait</c> means that the core does not know the goal.</summary>
-    public static bool IsUnknownGoal(string error) => error.Contains("goal: none", StringComparison.Ordinal);
-
     /// <summary>Compares a status with the state that a goal names.</summary>
     public static WaitResponse Read(WaitRequest goal, GetStatusResponse status)
     {
