@@ -43,12 +43,13 @@ public static class DurationText
         return text.ToString();
     }
 
-    /// <summary>Reads a duration with the units that agents take. A bare number is refused, except for 0.</summary>
+    /// <summary>Reads a duration with the units of agents, but without blanks. Only 0 needs no unit.</summary>
     public static bool TryParse(string text, out TimeSpan duration)
     {
         var read = text switch
         {
             "0" => TimeSpan.Zero,
+            _ when text.Any(char.IsWhiteSpace) => default(TimeSpan?),
             ['-', .. var length] => -AgentDuration.WithUnits(length),
             _ => AgentDuration.WithUnits(text),
         };
