@@ -18,7 +18,7 @@ public interface IClusterReader
     Task<ExamineNodeResponse> ExamineAsync(ExamineNodeRequest request, CancellationToken cancellation) =>
         throw new RpcException(new Status(StatusCode.Unimplemented, "this caller cannot examine hosts"));
 
-    /// <summary>Calls a node's libvirt driver; the answer is null if that is too old for the call.</summary>
+    /// <summary>Calls a node's libvirt driver; the answer is null if the node has none.</summary>
     Task<T?> AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
         where T : class => Task.FromResult<T?>(null);

@@ -9,32 +9,35 @@ public static class StorageReports
     /// <summary>Fills in a node's pools and volumes. Anybody can set an attribute, so others are skipped.</summary>
     public static void AddTo(NodeStatus node)
     {
-        foreach (var (attribute, value) in node.Attributes)
+        foreach (var attribute in node.Attributes.Keys)
         {
             switch (attribute.Split(':', 2))
             {
-                case ["pool", var name] when ReadPool(value) is { } pool:
+                case ["pool", var name] when node.EffectivePool(name) is { } pool:
                     node.Pools[name] = pool;
                     break;
-                case ["volume", var name] when ReadVolume(value) is { } volume:
-                    if (uint.TryParse(node.Attributes.GetValueOrDefault($"used:{name}"), out var percent))
-                    {
-                        volume.UsedPercent = percent;
-                    }
-
+                case ["volume", var name] when node.EffectiveVolume(name) is { } volume:
                     node.Volumes[name] = volume;
                     break;
             }
         }
     }
 
-    /// <summary>Returns a pool's space on a node, also from a core that reports only the attribute.</summary>
+    /// <summary>Returns a pool's space on a node; null if it reports none.</summary>
     public static PoolSpace? EffectivePool(this NodeStatus node, string name) =>
-        node.Pools.GetValueOrDefault(name) ?? ReadPool(node.Attributes.GetValueOrDefault($"pool:{name}"));
+        ReadPool(node.Attributes.GetValueOrDefault($"pool:{name}"));
 
-    /// <summary>Returns a node's copy of a volume, also from a core that reports only the attribute.</summary>
-    public static VolumeReplica? EffectiveVolume(this NodeStatus node, string name) =>
-        node.Volumes.GetValueOrDefault(name) ?? ReadVolume(node.Attributes.GetValueOrDefault($"volume:{name}"));
+    /// <summary>Returns a node's copy of a volume; null if it reports none.</summary>
+    public static VolumeReplica? EffectiveVolume(this NodeStatus node, string name)
+    {
+        var volume = ReadVolume(node.Attributes.GetValueOrDefault($"volume:{name}"));
+        if (volume is not null && uint.TryParse(node.Attributes.GetValueOrDefault($"used:{name}"), out var percent))
+        {
+            volume.UsedPercent = percent;
+        }
+
+        return volume;
+    }
 
     /// <summary>Tells whether a node's copy of a volume is known to be current, so that it may be used.</summary>
     public static bool MayPromote(this NodeStatus node, string volume) =>

@@ -61,7 +61,7 @@ internal static class ExistingDatabases
         {
             throw Mistakes.Refused(
                 "hosts", $"{node} could not be checked for an existing database",
-                $"Make sure that {node} is online and runs microkernel-drill 0.4.0 or later.", e.Status.Detail);
+                $"Make sure that {node} is online and runs microkernel-drill.", e.Status.Detail);
         }
     }
 }

@@ -35,7 +35,7 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         };
     }
 
-    private JobStep Check(DatabaseMembers members)
+    private JobStep.Enter Check(DatabaseMembers members)
     {
         job.Checkpoint.Restart = new();
         if (members.AgainstTurns is { } reason)

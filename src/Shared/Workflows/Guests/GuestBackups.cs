@@ -27,7 +27,7 @@ public static class GuestBackups
             var request = new ListGuestBackupsRequest { Node = node, Directory = directory };
             var answer = await cluster.AskGuestHostAsync(
                 (driver, options) => driver.ListGuestBackupsAsync(request, options), cancellation)
-                ?? throw Mistakes.Refused("", $"The libvirt driver of {node} knows no backups", "Upgrade it.");
+                ?? throw Mistakes.Refused("", $"{node} has no libvirt driver", "Install microkernel-driver-libvirt.");
             return answer.Backups.Select(backup => (node, backup));
         }
     }

@@ -19,10 +19,6 @@ public static partial class GuestHardware
     private static readonly string[] Mitigations =
         ["pcid", "spec-ctrl", "stibp", "ssbd", "md-clear", "ibpb", "amd-stibp", "amd-ssbd", "virt-ssbd"];
 
-    /// <summary>What the driver of 0.2.0 would ignore.</summary>
-    private static readonly string[] NewParameters =
-        ["profile", "firmware", "tpm", "drivers-iso", "address", "gateway", "dns", "vlan", "network-config"];
-
     /// <summary>Adds what is chosen to the parameters, and returns whether the hosts run KVM and could tell.</summary>
     /// <param name="guest">Its name.</param>
     /// <param name="parameters">Those that are given stay.</param>
@@ -64,8 +60,7 @@ public static partial class GuestHardware
             var request = new DescribeGuestHostRequest { Node = node, Guest = guest, Parameters = { parameters } };
             var host = await cluster.AskGuestHostAsync(
                 (driver, options) => driver.DescribeGuestHostAsync(request, options), cancellation);
-            var obstacle = host?.Obstacle ?? NewParameters.Where(parameters.ContainsKey)
-                .Select(name => $"its libvirt driver is too old for the parameter {name}").FirstOrDefault("");
+            var obstacle = host?.Obstacle ?? "";
             return obstacle.Length == 0
                 ? host ?? new()
                 : throw Mistakes.Refused("", $"{node} could not run {guest}: {obstacle}", "Fix that and repeat.");

@@ -170,7 +170,7 @@ internal sealed class ClusterHost : IAsyncDisposable
         System.IO.Directory.Delete(Directory, recursive: true);
     }
 
-    private async Task<WebApplication> ServeAsync(GrpcRaftTransport transport, RaftPeer peer)
+    private static async Task<WebApplication> ServeAsync(GrpcRaftTransport transport, RaftPeer peer)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
