@@ -46,6 +46,18 @@ public sealed class VmListTests
         Assert.Contains(words, run.Output + run.Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Backup_OnACoreOfThePreviousRelease_IsAskedOfEachHostUntilOneBeginsIt()
+    {
+        await using var cluster = await StartAsync();
+        cluster.Answer<InstructResourceRequest>(
+            request => new InstructResourceResponse { Succeeded = request.Node == "b", Reason = "1" });
+
+        var run = await cluster.RunAsync("vm", "backup", "mail");
+
+        Assert.Contains("backed up to /b/1 on b", run.Output, StringComparison.Ordinal);
+    }
+
     private static async Task<ScriptedCluster> StartAsync()
     {
         var declared = GuestObjects.Guest("web", new() { ["backup-series"] = "new" })
@@ -54,7 +66,8 @@ public sealed class VmListTests
             { "quorate": true,
               "resources": [
                 { "name": "web", "state": "RUN_STATE_STARTED", "nodes": ["a"] },
-                { "name": "mail", "state": "RUN_STATE_STOPPED", "disabled": true }],
+                { "name": "mail", "state": "RUN_STATE_STOPPED", "disabled": true },
+                { "name": "libvirt", "nodes": ["a", "b"] }],
               "nodes": [
                 { "name": "a", "state": "NODE_STATE_ONLINE",
                   "attributes": { "addresses:web": "10.1.4.20 2001:db8::1", "backed-up:web": "1800000000 new",
@@ -63,6 +76,8 @@ public sealed class VmListTests
                   "attributes": { "backed-up:web": "1900000000 old", "backup:mail": "1 done /b/1" } }] }
             """);
         return (await ScriptedCluster.StartAsync())
+            .Answer<ListRequest>(_ => new ListResponse { Objects = { declared } })
+            .Answer<GetStatusRequest>(_ => status)
             .Answer<ListGuestsRequest>(_ => new ListGuestsResponse { Guests = { GuestList.Of(declared, status) } });
     }
 }

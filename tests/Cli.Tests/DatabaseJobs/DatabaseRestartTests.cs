@@ -60,6 +60,53 @@ public sealed class DatabaseRestartTests
     }
 
     [Fact]
+    public async Task Restart_WhileAReplicaDoesNotAnswer_LeavesThePrimaryAlone()
+    {
+        _database.Distort = status => status.Nodes[1].Attributes.Clear();
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal((JobFailureKind.Refused, ""), (job.Failure.Kind, Effects));
+    }
+
+    [Fact]
+    public async Task Restart_WhileAHostIsInMaintenance_IsRefused()
+    {
+        _database.Distort = status => status.Nodes[1].Maintenance = true;
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal((JobFailureKind.Refused, ""), (job.Failure.Kind, Effects));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Restart_ThatBeginsBetweenTwoPrimaries_TakesTurnsOnceOneLeads(bool isInTransition)
+    {
+        _database.Primary = null;
+        _database.Distort = status =>
+        {
+            status.Transition = isInTransition && _database.Primary is null ? new() : null;
+            _database.Primary ??= "a";
+        };
+
+        await _database.RunAsync(Restart);
+
+        Assert.Equal("restart b, switch to b", Effects);
+    }
+
+    [Fact]
+    public async Task Restart_WhoseReplicaGoesIntoStandby_EndsAtOnce()
+    {
+        _database.AfterEffect = _ => _database.Distort = status => status.Resources[0].Instances.RemoveAt(1);
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal((JobFailureKind.Conflict, "restart b"), (job.Failure.Kind, Effects));
+    }
+
+    [Fact]
     public async Task Switchover_ThatWouldStayPending_IsNotRequested()
     {
         _database.Obstacle = "pg is banned from b";

@@ -35,6 +35,9 @@ internal sealed class PretendedDatabase : CallInvoker
 
     public Action<string>? AfterEffect { get; set; }
 
+    /// <summary>Changes each status before it is answered.</summary>
+    public Action<GetStatusResponse>? Distort { get; set; }
+
     /// <summary>Runs a job. A runner that is lost has taken its step, and has not recorded it.</summary>
     public async Task<Job> RunAsync(JobSpec spec, bool losesRunners = false)
     {
@@ -167,6 +170,7 @@ internal sealed class PretendedDatabase : CallInvoker
             status.Pending.Add(new PendingRequest { Kind = PendingKind.Restart, About = new() { Name = "pg" } });
         }
 
+        Distort?.Invoke(status);
         return status;
     }
 

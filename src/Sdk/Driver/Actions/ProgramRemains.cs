@@ -62,13 +62,25 @@ internal sealed record ProgramRemains(
         }
     }
 
-    /// <summary>Whether a program or one of its descendants is waiting for a processor.</summary>
+    /// <summary>Whether a process of a program's session is waiting for a processor.</summary>
     /// <remarks>
     /// On an overloaded host, a list of all processes takes longer than a script's programs live, and takes the
-    /// processor from them. So this follows the program's own children.
+    /// processor from them. So the program's own children come first.
     /// </remarks>
-    public static bool IsStarved(ProgramRecord record) =>
-        record.Leader is { } key && HostProcess.Find(key.Id) is { } leader && leader.Key == key && HasStarved(leader);
+    public static bool IsStarved(ProgramRecord record)
+    {
+        try
+        {
+            var leader = record.Leader is { } key ? HostProcess.Find(key.Id) : null;
+            return (leader is not null && leader.Key == record.Leader && HasStarved(leader))
+                || SessionOf(record, HostProcess.All()).Exists(process => process.IsStarved());
+        }
+        catch (IOException)
+        {
+            // A timer asks, and an exception there would end the driver.
+            return false;
+        }
+    }
 
     private static bool HasStarved(HostProcess process) => process.IsStarved()
         || process.ReadChildren().Any(child => child.Session == process.Session && HasStarved(child));

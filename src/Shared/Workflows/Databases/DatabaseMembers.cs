@@ -17,13 +17,15 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
     public InstanceStatus? Successor =>
         Gateway.Instances.FirstOrDefault(one => one is { Promoted: false, PromotionScore: > 0 });
 
-    /// <summary>Gets why the members cannot restart in turn; null if they can.</summary>
-    public string? AgainstTurns =>
-        !Gateway.Managed ? $"{Name} is not managed"
-        : Primary is null ? $"{Name} has no primary"
-        : Gateway.Nodes.FirstOrDefault(node => Status.LastRestartOf(Name, node) is null) is { } silent
-            ? $"Patroni or its keeper does not answer on {silent}"
+    /// <summary>Gets why an administrator has told the cluster to leave it alone; null if nobody has.</summary>
+    public string? Hold => !Gateway.Managed ? $"{Name} is not managed"
+        : Status.Nodes.FirstOrDefault(node => node.Maintenance && Gateway.Nodes.Contains(node.Name)) is { } held
+            ? $"{held.Name} is in maintenance"
         : null;
+
+    /// <summary>Gets a member that could not take its turn while another one serves; null if there is none.</summary>
+    public string? Silent =>
+        Gateway.Nodes.FirstOrDefault(node => Primary is not null && Status.LastRestartOf(Name, node) is null);
 
     /// <summary>Gets what each member is doing, for people.</summary>
     public string Details => string.Join("; ", Gateway.Instances.Select(one => $"{one.Node}: {one.Detail}"));
@@ -33,6 +35,23 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
         status.Resources.FirstOrDefault(one => one.Name == name && one.IsDatabase()) is { } gateway
             ? new(status, gateway)
             : null;
+
+    /// <exception cref="MistakeException">A restart would be against a hold, or would have to stop the primary.
+    /// </exception>
+    public void RequireRestartable()
+    {
+        if (Hold is { } hold)
+        {
+            throw Mistakes.Refused("", $"{Name} cannot be restarted while {hold}", "End that first.");
+        }
+
+        if (Silent is { } node)
+        {
+            throw Mistakes.Refused(
+                "", $"The members cannot restart in turn, because Patroni or its keeper does not answer on {node}",
+                $"Repair that, or stop all members together with 'mkctl restart {Name} --force'.");
+        }
+    }
 
     internal static MistakeException NotFound(string name) =>
         Mistakes.NotFound("database", $"No database is named '{name}'", "See 'mkctl status'.");

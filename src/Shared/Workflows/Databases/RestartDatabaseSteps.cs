@@ -24,8 +24,10 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         return job.Phase switch
         {
             JobPhase.Checking => Check(members),
-            JobPhase.Stopping => await RestartTogetherAsync(status),
+            JobPhase.Stopping => await RestartTogetherAsync(members),
             _ when LostMember(status) is { } node => Disturbed($"{node} has been away"),
+            _ when StoppedMember(members) is { } node =>
+                Disturbed($"The member on {node} was stopped") with { MustLast = true },
             JobPhase.Restarting => await AskAsync(members),
             JobPhase.Starting => AwaitMember(members),
             JobPhase.Syncing => AwaitSuccessor(members),
@@ -35,18 +37,26 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         };
     }
 
-    private JobStep.Enter Check(DatabaseMembers members)
+    private JobStep Check(DatabaseMembers members)
     {
-        job.Checkpoint.Restart = new();
-        if (members.AgainstTurns is { } reason)
+        var status = members.Status;
+        var mayBeBetweenPrimaries = members.Primary is null && status.Transition is not null;
+        if (mayBeBetweenPrimaries || IsPending(status, PendingKind.Move) || IsPending(status, PendingKind.Restart))
         {
-            Note($"All members stop together, because {reason}.");
-            job.Checkpoint.Resources.Add(members.Gateway.Nodes.Count > 0 ? [Name] : []);
+            return new JobStep.Wait($"{Name} is not at rest");
+        }
+
+        members.RequireRestartable();
+        job.Checkpoint.Restart = new();
+        job.Checkpoint.Revision = status.Revision;
+        if (members.Primary is null)
+        {
+            Note($"All members stop together, because {Name} has no primary.");
             job.Situation = $"If the restart is pending, 'mkctl cancel {Name}' takes it back.";
             return new JobStep.Enter(JobPhase.Stopping);
         }
 
-        RememberNodes(job, members.Status);
+        RememberNodes(job, status);
         Progress.Primary = members.Primary;
         Progress.Replicas.Add(members.Replicas);
         Progress.HadSuccessor = members.Successor is not null;
@@ -74,6 +84,11 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         if (members.Primary != Progress.Primary)
         {
             return Dethroned;
+        }
+
+        if (members.Hold is { } hold)
+        {
+            return new JobStep.Fail($"The restart of {Name} has stopped, because {hold}.", JobFailureKind.Refused);
         }
 
         if (members.Status.LastRestartOf(Name, node) != RestartId)
@@ -153,20 +168,28 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         return new JobStep.Enter(JobPhase.Settling);
     }
 
-    private async Task<JobStep> RestartTogetherAsync(GetStatusResponse status)
+    /// <summary>A database that has found a primary since the check is never stopped as a whole.</summary>
+    private async Task<JobStep> RestartTogetherAsync(DatabaseMembers members)
     {
-        if (!IsPending(status, PendingKind.Restart))
+        if (IsPending(members.Status, PendingKind.Restart))
         {
-            job.Checkpoint.Revision = (await calls.RestartAsync(Name)).Revision;
+            return new JobStep.Enter(JobPhase.Settling);
         }
 
+        if (members.Primary is not null)
+        {
+            Note($"{members.Primary} has become the primary, so the members restart in turn.");
+            return new JobStep.Enter(JobPhase.Checking);
+        }
+
+        job.Checkpoint.Revision = (await calls.RestartAsync(Name)).Revision;
         return new JobStep.Enter(JobPhase.Settling);
     }
 
     private async Task<JobStep> SettleAsync()
     {
         var isSwitchover = Progress.Successor.Length > 0;
-        var goal = isSwitchover ? SwitchedOver : Goal.Of(ResourceTarget.Restarted, job.Checkpoint.Resources);
+        var goal = isSwitchover ? SwitchedOver : Goal.Of(ResourceTarget.Restarted, [Name]);
         goal.Revision = job.Checkpoint.Revision;
         if (StepAfter($"Restarting {Name}", await calls.WaitAsync(goal)) is { } unfinished)
         {
@@ -194,6 +217,9 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
 
     private string? LostMember(GetStatusResponse status) =>
         Absentees(job, status).Intersect(Progress.Replicas.Append(Progress.Primary)).FirstOrDefault();
+
+    private string? StoppedMember(DatabaseMembers members) => Progress.Replicas.Append(Progress.Primary)
+        .Except([.. members.Gateway.Instances.Select(one => one.Node), ""]).FirstOrDefault();
 
     private bool IsPending(GetStatusResponse status, PendingKind kind) =>
         status.Pending.Any(pending => pending.Kind == kind && pending.About.Name == Name);

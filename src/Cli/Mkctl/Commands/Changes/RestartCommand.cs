@@ -89,7 +89,8 @@ internal sealed class RestartCommand : ClusterCommand
         CommandSession session, IReadOnlyList<V1.Object> declared, List<DatabaseMembers> databases,
         CancellationToken cancellation)
     {
-        var inTurn = databases.FindAll(one => one.AgainstTurns is null);
+        databases.ForEach(one => one.RequireRestartable());
+        var inTurn = databases.FindAll(one => one.Primary is not null);
         var stopped = declared.ExceptBy(inTurn.Select(one => one.Name), one => one.Name()).Select(one => one.Clone())
             .ToList();
         if (stopped.Count == 0)
@@ -111,7 +112,7 @@ internal sealed class RestartCommand : ClusterCommand
 
     private static string Forecast(DatabaseMembers database) => database switch
     {
-        { AgainstTurns: { } reason } => $"All members of {database.Name} would stop together, because {reason}.",
+        { Primary: null } => $"All members of {database.Name} would stop together, because it has no primary.",
         { Successor: null } =>
             $"No replica can take over, so {database.Name} would be down while it restarts on {database.Primary}.",
         _ => $"{database.Name} would restart on {string.Join(", ", database.Replicas)}, "

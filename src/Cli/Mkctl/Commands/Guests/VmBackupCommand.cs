@@ -1,8 +1,12 @@
 using System.CommandLine;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
+using Microkernel.Model;
+using Microkernel.Model.Reports;
 using Microkernel.V1;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Guests;
 
@@ -42,27 +46,43 @@ internal sealed class VmBackupCommand : ClusterCommand
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var guest = await VmListCommand.FindAsync(session, session.Value(_name), cancellation);
+        var storage = await StorageCalls.ReadAsync(session, cancellation);
+        var guest = storage.Find("guest", GuestObjects.Agent, session.Value(_name));
         var request = new StartGuestBackupRequest
         {
-            Guest = guest.Domain,
+            Guest = guest.InstanceName(),
             Directory = LocalFiles.PathOf(session, _to) ?? "",
         };
-        var begun = await session.CallAsync(
-            "Starting the backup",
-            (via, options) => new GuestService.GuestServiceClient(via).StartGuestBackupAsync(request, options),
-            cancellation);
-        var (node, path) = (begun.Backup.Node, await WaitAsync(session, guest.Name, begun.Backup, cancellation));
+        var begun = await TryStartAsync(session, request, cancellation)
+            ?? await BackupDuringUpgrade.StartAsync(session, guest, request.Directory, storage.Status, cancellation);
+        var (name, node) = (guest.Name(), begun.Node);
+        var path = await WaitAsync(session, guest, begun, cancellation);
         session.Print(
             new Struct { Fields = { ["node"] = Value.ForString(node), ["path"] = Value.ForString(path) } },
-            [$"Resource/{guest.Name}"], () => session.Out.WriteLine($"{guest.Name} is backed up to {path} on {node}."));
+            [$"Resource/{name}"], () => session.Out.WriteLine($"{name} is backed up to {path} on {node}."));
         return ExitCodes.Ok;
     }
 
-    private static async Task<string> WaitAsync(
-        CommandSession session, string guest, GuestBackupRun begun, CancellationToken cancellation)
+    private static async Task<GuestBackupRun?> TryStartAsync(
+        CommandSession session, StartGuestBackupRequest request, CancellationToken cancellation)
     {
-        var (time, doing) = (session.Terminal.Time, $"Backing up {guest}");
+        try
+        {
+            return (await session.CallAsync(
+                "Starting the backup",
+                (via, options) => new GuestService.GuestServiceClient(via).StartGuestBackupAsync(request, options),
+                cancellation)).Backup;
+        }
+        catch (CommandFailure e) when (e.IsUnknownCall)
+        {
+            return null;
+        }
+    }
+
+    private static async Task<string> WaitAsync(
+        CommandSession session, V1.Object guest, GuestBackupRun begun, CancellationToken cancellation)
+    {
+        var (time, doing) = (session.Terminal.Time, $"Backing up {guest.Name()}");
         using var progress = new Progress(session, doing);
         var start = time.GetTimestamp();
         for (var heard = start; time.GetElapsedTime(heard) < ReportTimeout;)
@@ -94,19 +114,7 @@ internal sealed class VmBackupCommand : ClusterCommand
 
     /// <summary>Null while no server answers, or the host reports another backup.</summary>
     private static async Task<GuestBackupRun?> LookAsync(
-        CommandSession session, string guest, GuestBackupRun begun, CancellationToken cancellation)
-    {
-        try
-        {
-            var list = await session.Cluster.CallAsync(
-                (via, options) => new GuestService.GuestServiceClient(via).ListGuestsAsync(new(), options),
-                cancellation, isRead: true);
-            return list.Guests.Where(one => one.Name == guest).SelectMany(one => one.BackupRuns)
-                .FirstOrDefault(run => run.Node == begun.Node && run.Id == begun.Id);
-        }
-        catch (CommandFailure e) when (e.ExitCode is ExitCodes.Unreachable or ExitCodes.Timeout)
-        {
-            return null;
-        }
-    }
+        CommandSession session, V1.Object guest, GuestBackupRun begun, CancellationToken cancellation) =>
+        GuestList.Of([guest], await WaitOption.TryStatusAsync(session, cancellation) ?? new())
+            .SelectMany(one => one.BackupRuns).FirstOrDefault(run => run.Node == begun.Node && run.Id == begun.Id);
 }
