@@ -20,23 +20,44 @@ export const plainPath = (path: string) => path.replaceAll(/\["(.*?)"\]/g, ".$1"
 /** Says what a problem is about, and what it is: "Resource/web: spec.parameters.ip: it is no address". */
 export const sentenceOf = ({ about, path, text }: FieldProblem) => [about, path, text].filter(Boolean).join(": ");
 
+/** The core advises flags of mkctl, which a browser does not have. */
+export const withoutFlags = (text: string): string =>
+  text
+    .replaceAll("use --force", "force it with mkctl")
+    .replaceAll("--force would also", "Forcing it would also")
+    .replaceAll("Read all of it with --dry-run --force", "A forced dry run of mkctl shows all of it");
+
+/** Whether the connection failed, or a proxy could not reach the node. Browsers report the former as a TypeError. */
+export const isUnreachable = (error: unknown): boolean =>
+  error instanceof ConnectError && (error.cause instanceof TypeError || /^HTTP 50[234]$/.test(error.rawMessage));
+
+/** Returns the object that somebody else has changed meanwhile. Other calls are aborted too, such as a fencing that failed. */
+export function conflictOf(error: unknown): string | undefined {
+  const { code, rawMessage } = ConnectError.from(error);
+  return code === Code.Aborted ? /^[A-Z]\w+\/[\w.-]+/.exec(rawMessage)?.[0] : undefined;
+}
+
 /** Says why a call failed. */
 export function wordsFor(error: unknown): string {
+  if (isUnreachable(error)) return "The node does not respond. If you asked for a change, check the status before you try again.";
+  const conflict = conflictOf(error);
+  if (conflict) return `${conflict} was not saved. Somebody else has changed it meanwhile, so review it again.`;
   const failure = ConnectError.from(error);
   switch (failure.code) {
     case Code.Unavailable:
       return `The cluster cannot do it now: ${failure.rawMessage}. Try again in a moment.`;
     case Code.DeadlineExceeded:
       return "The request timed out, so its outcome is unknown. Check the status before you try again.";
-    case Code.Aborted:
-      return `${failure.rawMessage}. Somebody else has changed it, so review it again.`;
     default:
-      return failure.rawMessage;
+      return withoutFlags(failure.rawMessage);
   }
 }
 
 /** Returns the risk for which a call was refused, if `force` would accept it. */
-export const riskOf = (error: unknown) => ConnectError.from(error).findDetails(ForcibleRiskSchema)[0]?.reason;
+export function riskOf(error: unknown): string | undefined {
+  const reason = ConnectError.from(error).findDetails(ForcibleRiskSchema)[0]?.reason;
+  return reason && withoutFlags(reason);
+}
 
 /** Returns the fields that a refusal names: a google.rpc.BadRequest among its details. */
 export function fieldProblems(error: unknown): FieldProblem[] {
@@ -47,7 +68,7 @@ export function fieldProblems(error: unknown): FieldProblem[] {
     const [field = "", text = ""] = [1, 2].map((number) => new TextDecoder().decode(readAll(violation, number)[0]));
     // The core writes "Resource/web: spec.parameters.ip".
     const [about = "", path = ""] = field.split(": ");
-    return { about, path: plainPath(path), text };
+    return { about, path: plainPath(path), text: withoutFlags(text) };
   });
 }
 
