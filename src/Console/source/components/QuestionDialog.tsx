@@ -14,7 +14,19 @@ const namedMax = 8;
 export const QuestionDialog = () => (asked.value ? <Dialog key={asked.value.question!.title} action={asked.value} /> : null);
 
 function Dialog({ action }: { action: Action }) {
-  const { title, text, dangers = [], stops = [], choice, entry, suppose, overrule, isRefused, typed: wanted = "" } = action.question!;
+  const {
+    title,
+    text,
+    dangers = [],
+    stops = [],
+    choice,
+    entry,
+    suppose,
+    summarize,
+    overrule,
+    isRefused,
+    typed: wanted = "",
+  } = action.question!;
   const dialog = useRef<HTMLDialogElement>(null);
   const [answer, setAnswer] = useState(choice?.options[0]?.value ?? "");
   const [typed, setTyped] = useState("");
@@ -84,7 +96,7 @@ function Dialog({ action }: { action: Action }) {
               />
             </label>
           )}
-          {suppose && <Consequences plan={plan} />}
+          {suppose && <Consequences plan={plan} summarize={summarize} />}
           {stops.length > namedMax ? (
             <Fold summary={`Stops at once: ${count(stops.length, "resource")}`}>
               <p>{stops.join(", ")}</p>

@@ -2,7 +2,7 @@
 import type { DescMethod } from "@bufbuild/protobuf";
 import { signal } from "@preact/signals";
 import { wordsFor } from "../api/failures";
-import type { Supposition } from "../plan/summary";
+import type { Summarize, Supposition } from "../plan/summary";
 
 /** Something that a button does. */
 export interface Action {
@@ -41,6 +41,8 @@ export interface Question {
   entry?: { label: string; placeholder: string };
   /** Asks the cluster what it would do. */
   suppose?: (answer: string) => Supposition;
+  /** Puts the answer into words, where the plan is not just what would happen. */
+  summarize?: Summarize;
   /** A name to type, for what cannot be taken back. */
   typed?: string;
   /** Consent to a risk for which the cluster has refused; with it, the action is run again with `force`. */

@@ -1,17 +1,24 @@
 import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_pb.js";
+import { withoutFlags } from "../api/failures";
 import { resources } from "../api/status";
 import type { Answer } from "../api/useAnswer";
 import { Fold } from "../components/Page";
 import { count } from "../components/words";
-import { summaryOf } from "./summary";
+import { summaryOf, type Summarize } from "./summary";
 
 const unfoldedMax = 8;
 
 /** What the cluster would do: every loss first, then all the rest. */
-export function Consequences({ plan: { value, failure } }: { plan: Answer<GetPlanResponse> }) {
+export function Consequences({
+  plan: { value, failure },
+  summarize = summaryOf,
+}: {
+  plan: Answer<GetPlanResponse>;
+  summarize?: Summarize;
+}) {
   if (failure) return <p class="banner bad">The consequences are not known. {failure}</p>;
   if (!value) return <p class="faint">Asking the cluster what would happen …</p>;
-  const { obstacles, losses, steps, remarks } = summaryOf(value, resources.value);
+  const { obstacles, losses, steps, remarks } = summarize(value, resources.value);
   return (
     <>
       <Obstacles obstacles={obstacles} />
@@ -35,7 +42,7 @@ export const Obstacles = ({ obstacles }: { obstacles: readonly string[] }) =>
   obstacles.length === 0 ? null : (
     <div class="banner bad losses obstacles">
       <strong>This is not possible now</strong>
-      <Lines lines={obstacles.map((one) => one.replace(/, or use --force$/, ", or force it with mkctl"))} />
+      <Lines lines={obstacles.map(withoutFlags)} />
     </div>
   );
 

@@ -18,6 +18,8 @@ export interface Summary {
   remarks: string[];
 }
 
+export type Summarize = (plan: GetPlanResponse, now: readonly ResourceStatus[]) => Summary;
+
 /** Returns the resource that an instance, as "web:1", is of. */
 export const resourceOf = (instance: string) => instance.split(":")[0]!;
 

@@ -2,7 +2,8 @@
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { TargetRole } from "../../generated/microkernel/v1/resource_pb.js";
-import { setting } from "../api/change";
+import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
+import { setting, supposed } from "../api/change";
 import { objects, operations } from "../api/clients";
 import { specOf } from "../api/objects";
 import { isChangeable, isOnline, nodes } from "../api/status";
@@ -11,6 +12,7 @@ import { changing, edit, label, stopping } from "../configuration/actions";
 import { remove } from "../configuration/remove";
 import type { Action, Offer } from "../components/question";
 import { count, some } from "../components/words";
+import { restartSummary } from "../plan/restart";
 import { ban, bansOf, unban } from "./bans";
 import { isDatabase } from "./database";
 import { placesOf, promotedOn, specOfWhole, titleOfWhole, type Whole } from "./whole";
@@ -44,20 +46,27 @@ const stop = (wholes: readonly Whole[]) =>
     stopping(namesOf(wholes)),
   );
 
+const isStopped = (kind: Whole["kind"], name: string): boolean => specOf(kind, name)?.targetRole === TargetRole.STOPPED;
+
+/** Returns what keeps a resource stopped: itself, its group, and the members that start before it. */
+function stoppersOf({ name, group }: ResourceStatus): string[] {
+  const members = specOf("group", group)?.members ?? [];
+  const needed = [...members.slice(0, Math.max(0, members.indexOf(name))), name];
+  return [
+    ...(isStopped("group", group) ? [`Group/${group}`] : []),
+    ...needed.filter((one) => isStopped("resource", one)).map((one) => `Resource/${one}`),
+  ];
+}
+
 function start(wholes: readonly Whole[]): Action {
-  const isStopped = (kind: Whole["kind"], name: string) => specOf(kind, name)?.targetRole === TargetRole.STOPPED;
-  // A member does not start in a stopped group; a group that is not stopped itself is started by starting its members.
-  const titles = wholes.flatMap(({ kind, members }) =>
-    members.flatMap(({ name, group }) => [
-      ...(isStopped("group", group) ? [`Group/${group}`] : []),
-      ...(isStopped("resource", name) && !(kind === "group" && isStopped("group", group)) ? [`Resource/${name}`] : []),
-    ]),
-  );
-  return changing([...new Set(titles)], setting({ targetRole: TargetRole.UNSPECIFIED }), {
+  const titles = [...new Set(membersOf(wholes).flatMap(stoppersOf))];
+  const chosen = wholes.map(titleOfWhole);
+  const others = titles.filter((title) => !chosen.includes(title)).map((title) => title.split("/")[1]);
+  return changing(titles, setting({ targetRole: TargetRole.UNSPECIFIED }), {
     label: "Start",
     title: `Start ${named(wholes)}?`,
-    text: [],
-    done: `Starting ${named(wholes)}.`,
+    text: others.length > 0 ? [`These are stopped too, and are started with it: ${others.join(", ")}.`] : [],
+    done: `The cluster starts ${named(wholes)} as soon as it can.`,
   });
 }
 
@@ -72,7 +81,11 @@ const restart = (wholes: readonly Whole[]): Action => ({
         .filter(isDatabase)
         .map(({ name }) => `All members of ${name} stop at once. To restart them in turn, run 'mkctl restart ${name}'.`),
     ],
-    stops: membersOf(wholes).map(({ name }) => name),
+    suppose: () => ({
+      objects: supposed(wholes.map(titleOfWhole), setting({ targetRole: TargetRole.STOPPED })),
+      checked: { case: "checkedRestart", value: { resources: namesOf(wholes) } },
+    }),
+    summarize: restartSummary(membersOf(wholes).map(({ name }) => name)),
   },
   run: async () => {
     await operations.restart({ resources: namesOf(wholes) });
