@@ -1,9 +1,7 @@
 import { server } from "../api/connection";
-import { originsOf, othersThan } from "../api/otherNodes";
-import { head, lostSince, nodes, otherNode } from "../api/status";
+import { head, lostSince, otherNode } from "../api/status";
 import { clock, clockWords } from "../components/Ago";
-
-const samePageAt = (origin: string) => `${origin}/${location.hash}`;
+import { Others, samePageAt } from "./Others";
 
 /** Says on every page what limits all that it shows: no answer, another node than its own, no quorum. */
 export function Banners() {
@@ -21,7 +19,7 @@ export function Banners() {
       {!quorate && (
         <p class="banner bad" role="alert">
           {node} has had no quorum since {clock(quorumLost)}. What {node} runs is shown as it is; everything else is shown as it was then.
-          Nothing can be changed from here. <strong>{quorumLossOutlook}</strong>
+          The configuration cannot be changed from here, but hosts can be powered on. <strong>{quorumLossOutlook}</strong>
           <Others than={node} words="The other nodes may have a quorum without it:" />
         </p>
       )}
@@ -47,20 +45,3 @@ const Lost = ({ node, since }: { node: string; since: Date }) => (
     )}
   </p>
 );
-
-/** Links to the other nodes, each by its name and by its first address. */
-function Others({ than, words }: { than: string; words: string }) {
-  const origins = [...new Set(othersThan(than, nodes.value).flatMap((node) => originsOf(node).slice(0, 2)))];
-  return origins.length === 0 ? null : (
-    <>
-      {" "}
-      {words}{" "}
-      {origins.map((origin, index) => (
-        <span key={origin}>
-          {index > 0 && ", "}
-          <a href={samePageAt(origin)}>{new URL(origin).host}</a>
-        </span>
-      ))}
-    </>
-  );
-}

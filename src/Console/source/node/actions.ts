@@ -5,7 +5,7 @@ import { NodeState, type NodeStatus } from "../../generated/microkernel/v1/statu
 import { setting } from "../api/change";
 import { identity, operations, patient } from "../api/clients";
 import { allOf } from "../api/objects";
-import { head, isChangeable, isPresent, nodes, resources } from "../api/status";
+import { head, isChangeable, isPresent, resources } from "../api/status";
 import { go, to } from "../app/route";
 import { changing, edit, label } from "../configuration/actions";
 import type { Action, Offer } from "../components/question";
@@ -20,15 +20,11 @@ const removal = (node: string) => ({ node, withReferences: true });
 
 export const runsOn = (node: string) => resources.value.filter((one) => one.nodes.includes(node)).map((one) => one.name);
 
-/** Says so where too few votes would be left without some nodes. One of two continues alone. */
-function quorumDangers(gone: readonly string[]): string[] {
-  const { voters = 0, quorum = 0 } = head.value ?? {};
-  const left = nodes.value.filter((node) => !gone.includes(node.name) && isPresent(node)).length;
-  return voters > 2 && left < quorum
-    ? [
-        `Without ${some(gone, "node")} only ${left} of ${voters} nodes ${left === 1 ? "is" : "are"} online, and a quorum needs ${quorum}. Without a quorum nothing is started, and running resources are stopped.`,
-      ]
-    : [];
+/** Whether a host could be powered on. Without a quorum its state is only the last known, so its heartbeats decide. */
+export function mayBeOff(node: NodeStatus): boolean {
+  const { quorate, node: here, rings } = head.value!;
+  const isHeard = node.name === here || rings.some(({ peers }) => peers.some((peer) => peer.node === node.name && peer.heard));
+  return !node.witness && !node.fencing && !(isPresent(node) && (quorate || isHeard));
 }
 
 /** Fences a node. */
@@ -40,7 +36,6 @@ export const fence = (node: string): Action => ({
     text: [
       `${node} will lose its power or storage immediately. Its resources start elsewhere as soon as a device has verified that it is off.`,
     ],
-    dangers: quorumDangers([node]),
     stops: runsOn(node),
     suppose: () => ({ lostNodes: [node], checked: { case: "checkedFence", value: fencing(node) } }),
     typed: node,
@@ -116,7 +111,6 @@ const leave = (node: string): Action => ({
       `${node} hands its resources over or stops them, as shown below. It then goes offline, and can be switched off without being fenced.`,
       "Wait until it is shown as out of service before you switch it off.",
     ],
-    dangers: quorumDangers([node]),
     suppose: () => ({ checked: { case: "checkedLeave", value: leaving(node) } }),
   },
   run: async () => {
@@ -184,7 +178,7 @@ export function nodeOffers(all: readonly NodeStatus[]): Offer[] {
   const ofOnly = (applies: (node: NodeStatus) => boolean, offer: (name: string) => Offer) =>
     all.length === 1 && applies(all[0]!) ? [offer(all[0]!.name)] : [];
   const isInDoubt = ({ state, witness }: NodeStatus) => !witness && (state === NodeState.UNCLEAN || state === NodeState.UNKNOWN);
-  const power = ofOnly((node) => !node.witness && !node.fencing && !isPresent(node), powerOn);
+  const power = ofOnly(mayBeOff, powerOn);
   if (!isChangeable()) return power;
   return [
     ...ofOnly(isInDoubt, fence),

@@ -6,11 +6,12 @@ import { head, nodes } from "../api/status";
 import { to } from "../app/route";
 import { create, edit } from "../configuration/actions";
 import { clusterMaintenance } from "../configuration/maintenance";
-import { confirmOff, fence, powerOn, rejoin, unstandby } from "../node/actions";
+import { confirmOff, fence, mayBeOff, powerOn, rejoin, unstandby } from "../node/actions";
 import type { Action, Offer } from "../components/question";
 import { cleanUp } from "../resource/actions";
 import { bansOf, unban } from "../resource/bans";
 import { wholeOf } from "../resource/whole";
+import { causes } from "./problems";
 
 /** With two voters, one continues alone when somebody knows that the other is off. */
 const recover = (here: string, other: string): Action => ({
@@ -35,6 +36,13 @@ function alone(): Action[] {
   const here = head.value?.node ?? "";
   const others = nodes.value.filter((node) => node.name !== here);
   return head.value?.voters === 2 && others.length === 1 ? [recover(here, others[0]!.name)] : [];
+}
+
+/** A host that comes back may restore the quorum. One that is listed with a problem of its own has the button there. */
+function powerOffers(): Action[] {
+  const isOffered = (name: string): boolean =>
+    causes.value.some(({ about, advice }) => about?.name === name && advice.includes(Advice.POWER_ON));
+  return nodes.value.filter((node) => mayBeOff(node) && !isOffered(node.name)).map(({ name }) => powerOn(name));
 }
 
 const page = (label: string, ...address: string[]) => [{ label, address: to(...address) }];
@@ -76,8 +84,8 @@ const advised: Partial<Record<Advice, (names: readonly string[]) => Offer[]>> = 
 export function remediesOf(problems: readonly Problem[]): Offer[] {
   const { code } = problems[0]!;
   const names = problems.map(({ about }) => about?.name ?? "");
-  if (code === "MK-QUORUM-LOST" || code === "MK-TWO-NODES") return alone();
-  if (!head.value?.quorate) return [];
+  if (code === "MK-QUORUM-LOST" || code === "MK-TWO-NODES") return [...powerOffers(), ...alone()];
   const commands = [...new Set(problems.flatMap(({ advice }) => advice))].flatMap((one) => advised[one]?.(names) ?? []);
-  return [...commands, ...((names.length === 1 ? forOne[code]?.(names[0]!) : undefined) ?? [])];
+  const all = [...commands, ...((names.length === 1 ? forOne[code]?.(names[0]!) : undefined) ?? [])];
+  return head.value?.quorate ? all : all.filter(({ needs }) => !needs || needs === OperationService.method.powerOn);
 }
