@@ -4,11 +4,15 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { signal } from "@preact/signals";
 import type { GetCallerResponse } from "../../generated/microkernel/v1/identity_pb.js";
 import { identity } from "./clients";
+import { pause } from "./connection";
 import { tokenFromProvider, wordsForSignIn } from "./signIn";
-import { borrowToken, dropToken, keepToken, onAwake, onDropped, readToken, tellAwake } from "./token";
+import { endSession } from "./signOut";
+import { askForToken, dropToken, keepToken, onAwake, onDropped, onOffered, readToken, tellAwake } from "./token";
 
 /** After so long without a key or a click, nobody is at the screen who may change something. */
 const idleMsMax = 30 * 60_000;
+
+const retryMs = 1_000;
 
 export type Session =
   { state: "starting" } | { state: "out"; reason: string } | { state: "in"; caller: GetCallerResponse; byToken: boolean };
@@ -32,13 +36,29 @@ export async function begin(): Promise<void> {
     session.value = { state: "out", reason: wordsForSignIn(error) };
     return;
   }
-  await borrowToken();
+  onOffered(borrow);
+  if (!readToken()) askForToken();
+  await resume();
+}
+
+function borrow(token: string): void {
+  const { state } = session.value;
+  if (state === "in") return;
+  keepToken(token);
+  if (state === "starting") return;
+  session.value = { state: "starting" };
+  void resume();
+}
+
+/** Asks who calls until a node answers. A refusal counts only for the token that was sent, not for one that has arrived since. */
+async function resume(): Promise<void> {
   while (session.value.state === "starting") {
+    const sent = readToken();
     try {
       await enter();
     } catch (error) {
-      if (isRefusal(error)) session.value = { state: "out", reason: readToken() ? "Your session has ended." : "" };
-      else await new Promise((resolve) => setTimeout(resolve, 1000));
+      if (!isRefusal(error)) await pause(retryMs);
+      else if (sent === readToken()) session.value = { state: "out", reason: sent ? "Your session has ended." : "" };
     }
   }
 }
@@ -57,16 +77,14 @@ export async function signIn(token: string): Promise<void> {
 /** Forgets the token, and has the cluster end it where it is that of a session. */
 export function signOut(reason: string): void {
   const token = readToken();
-  const out: Session = { state: "out", reason };
+  let out: Session = { state: "out", reason };
   dropToken();
   session.value = out;
   if (!token) return;
-  identity.signOut({}, { headers: { authorization: `Bearer ${token}` } }).catch((error) => {
-    if (isRefusal(error) || ConnectError.from(error).code === Code.Unimplemented || session.value !== out) return;
-    session.value = {
-      state: "out",
-      reason: `${reason} This browser has forgotten your session, but the cluster could not end it now.`.trim(),
-    };
+  void endSession(token, (remark) => {
+    if (session.value !== out) return;
+    out = { state: "out", reason: `${reason} ${remark}`.trim() };
+    session.value = out;
   });
 }
 
@@ -74,7 +92,9 @@ export function signOut(reason: string): void {
 export const isRefusal = (error: unknown) => ConnectError.from(error).code === Code.Unauthenticated;
 
 async function enter(): Promise<void> {
+  const sent = readToken();
   const caller = await identity.getCaller({});
+  if (sent !== readToken()) return enter();
   session.value = { state: "in", caller, byToken: readToken() !== "" };
   stayAwake();
 }

@@ -2,6 +2,7 @@
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import { SignInService } from "../../generated/microkernel/v1/sign_in_pb.js";
+import { isUnreachable } from "./failures";
 
 const client = createClient(SignInService, createGrpcWebTransport({ baseUrl: location.origin, defaultTimeoutMs: 70_000 }));
 
@@ -14,9 +15,13 @@ export interface Methods {
   openIdProvider: string;
 }
 
-/** What the node offers besides tokens; nothing where it does not say. */
-export const readMethods = (): Promise<Methods> =>
-  client.getSignInMethods({}, { timeoutMs: 15_000 }).catch(() => ({ password: false, openIdProvider: "" }));
+export const isSilent = (error: unknown): boolean => isUnreachable(error) || ConnectError.from(error).code === Code.DeadlineExceeded;
+
+/** What the node offers besides tokens: nothing where it refuses to say, and "silent" where it does not respond. */
+export const readMethods = (): Promise<Methods | "silent"> =>
+  client
+    .getSignInMethods({}, { timeoutMs: 8_000 })
+    .catch((error) => (isSilent(error) ? "silent" : { password: false, openIdProvider: "" }));
 
 export const tokenForPassword = async (name: string, password: string) =>
   (await client.signIn({ credentials: { case: "password", value: { name: name.trim(), password } } })).token;
@@ -50,7 +55,7 @@ export async function tokenFromProvider(): Promise<string | undefined> {
 export function wordsForSignIn(error: unknown): string {
   if (!(error instanceof ConnectError)) return (error as Error).message;
   if (error.code === Code.Unknown || error.code === Code.DeadlineExceeded || error.rawMessage.startsWith("HTTP ")) {
-    return "This node does not answer. Try again, or open the console of another node.";
+    return "This node does not respond. Try again, or open the console of another node.";
   }
   // Names of programs and people stay as they are written.
   return `${error.rawMessage.replace(/^(the|too|your|this|passwords) /, (word) => word[0]!.toUpperCase() + word.slice(1))}.`;

@@ -39,6 +39,9 @@ export const lostSince = signal<Date>();
 /** The origin of another node that answers, and does not know this session. */
 export const otherNode = signal<string>();
 
+/** The node that served this page; empty until it has sent a status. */
+export const ownNode = signal("");
+
 /** Why the caller may not follow the status; empty where they may. */
 export const denial = signal("");
 
@@ -93,6 +96,7 @@ function take(answer: WatchStatusResponse, known: { nodes: Known<NodeStatus>; re
   nodes.value = known.nodes.take(answer.nodes, answer.nodeNames);
   resources.value = known.resources.take(answer.resources, answer.resourceNames);
   head.value = answer.status;
+  if (server.peek() === location.origin) ownNode.value = answer.status?.node ?? "";
   if (answer.status?.time) clockAheadMs.value = timestampMs(answer.status.time) - Date.now();
 }
 

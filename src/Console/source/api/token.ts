@@ -10,11 +10,12 @@ export function keepToken(token: string): void {
   else sessionStorage.removeItem(key);
 }
 
-/** Asks the other tabs of this page for their token, so that a link can be opened in a new one. */
-export async function borrowToken(): Promise<void> {
-  if (readToken()) return;
-  channel.postMessage("ask");
-  await new Promise((resolve) => setTimeout(resolve, 50));
+/** Asks the other tabs of this page for their token, so that a link can be opened in a new one. A busy tab answers late. */
+export const askForToken = (): void => channel.postMessage("ask");
+
+/** Calls back with a token that another tab offers while this one has none. */
+export function onOffered(act: (token: string) => void): void {
+  channel.addEventListener("message", ({ data }) => typeof data?.token === "string" && !readToken() && act(data.token));
 }
 
 /** Says in all tabs that this person has signed out. */
@@ -36,6 +37,6 @@ export function onDropped(act: () => void): void {
     else if (data === "drop" && readToken()) {
       keepToken("");
       act();
-    } else if (typeof data?.token === "string" && !readToken()) keepToken(data.token);
+    }
   });
 }

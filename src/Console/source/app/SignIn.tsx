@@ -1,12 +1,26 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { repeat } from "../api/connection";
 import { signIn } from "../api/session";
-import { goToProvider, type Methods, readMethods, tokenForPassword, wordsForSignIn } from "../api/signIn";
+import { goToProvider, isSilent, type Methods, readMethods, tokenForPassword, wordsForSignIn } from "../api/signIn";
+import { ownNode } from "../api/status";
+import { Others } from "./Others";
 import "./sign-in.css";
 
+const retryMs = 2_000;
+
 export function SignIn({ reason }: { reason: string }) {
-  const [methods, setMethods] = useState<Methods>();
-  useEffect(() => void readMethods().then(setMethods), []);
+  const [methods, setMethods] = useState<Methods | "silent">();
+  useEffect(() => {
+    const end = new AbortController();
+    async function read(): Promise<void> {
+      const answer = await readMethods();
+      setMethods(answer);
+      if (answer !== "silent") end.abort();
+    }
+    void repeat(end.signal, read, retryMs);
+    return () => end.abort();
+  }, []);
   return (
     <main class="sign-in entrance">
       <h1>Sign in</h1>
@@ -16,10 +30,19 @@ export function SignIn({ reason }: { reason: string }) {
           {reason}
         </p>
       )}
-      {methods && <Ways {...methods} />}
+      {methods === "silent" ? (
+        <p class="failure" role="alert">
+          This node does not respond. This page keeps trying.
+          <OtherNodes />
+        </p>
+      ) : (
+        methods && <Ways {...methods} />
+      )}
     </main>
   );
 }
+
+const OtherNodes = () => <Others than={ownNode.value} words="You can sign in at another node:" />;
 
 function Ways({ password, openIdProvider }: Methods) {
   if (!password && !openIdProvider) {
@@ -90,18 +113,18 @@ interface FormProps {
 /** One way to sign in, and why it failed. */
 function Form({ button, act, children }: FormProps) {
   const [busy, setBusy] = useState(false);
-  const [failure, setFailure] = useState("");
+  const [failure, setFailure] = useState<unknown>();
 
   async function submit(event: Event) {
     event.preventDefault();
     const form = event.currentTarget as HTMLFormElement;
     const fields = new FormData(form);
     setBusy(true);
-    setFailure("");
+    setFailure(undefined);
     try {
       await act((field) => String(fields.get(field)));
     } catch (error) {
-      setFailure(wordsForSignIn(error));
+      setFailure(error);
       form.querySelector<HTMLInputElement>("[type=password]")?.select();
     }
     setBusy(false);
@@ -110,9 +133,10 @@ function Form({ button, act, children }: FormProps) {
   return (
     <form onSubmit={submit}>
       {children}
-      {failure && (
+      {failure !== undefined && (
         <p class="failure" role="alert">
-          {failure}
+          {wordsForSignIn(failure)}
+          {isSilent(failure) && <OtherNodes />}
         </p>
       )}
       <button type="submit" class="main" disabled={busy}>

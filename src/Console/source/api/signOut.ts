@@ -1,0 +1,39 @@
+// Ends a session in the cluster after this browser has forgotten its token.
+import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { createGrpcWebTransport } from "@connectrpc/connect-web";
+import { IdentityService } from "../../generated/microkernel/v1/identity_pb.js";
+import { pause, server } from "./connection";
+import { findOtherNode } from "./otherNodes";
+import { isSilent } from "./signIn";
+import { nodes, ownNode } from "./status";
+
+const retryMs = 3_000;
+const callMs = 15_000;
+
+/** No session is expected to last longer than a day. */
+const triesMax = 86_400_000 / retryMs;
+
+const staysValid = "The token itself stays valid until it expires or an administrator deletes it.";
+const notEndedYet =
+  "This browser has forgotten your session, but the cluster could not end it yet. Leave this page open, which keeps trying, or have an administrator delete its token.";
+
+/** Tries until the cluster has answered. `report` gets what the user must know of the token, which is nothing once it is useless. */
+export async function endSession(token: string, report: (remark: string) => void): Promise<void> {
+  const call = { timeoutMs: callMs, headers: { authorization: `Bearer ${token}` } };
+  let baseUrl = server.peek();
+  for (let tries = 0; tries < triesMax; tries++) {
+    // The usual client would send the token of whoever has signed in since.
+    const identity = createClient(IdentityService, createGrpcWebTransport({ baseUrl }));
+    try {
+      await identity.signOut({}, call);
+      // Only a session ends; a token that somebody created and pasted is still accepted.
+      await identity.getCaller({}, call);
+      return report(staysValid);
+    } catch (error) {
+      if (ConnectError.from(error).code === Code.Unauthenticated) return report("");
+      report(notEndedYet);
+      if (isSilent(error)) baseUrl = (await findOtherNode(ownNode.peek(), nodes.peek()))?.origin ?? server.peek();
+    }
+    await pause(retryMs);
+  }
+}
