@@ -8,6 +8,7 @@ import { useAnswer } from "../api/useAnswer";
 import { Answered, PageHeading, Panel } from "../components/Page";
 import { told, type Action } from "../components/question";
 import { Table } from "../components/Table";
+import { isRepeated, useOnce } from "../components/useOnce";
 import { naturally, some } from "../components/words";
 
 const roles = {
@@ -105,15 +106,20 @@ export function TokensPage() {
 
 function NewToken() {
   const [role, setRole] = useState("viewer");
-  const [made, setMade] = useState("");
+  const [made, setMade] = useState<readonly { name: string; token: string }[]>([]);
+  const once = useOnce();
 
-  async function make(event: SubmitEvent) {
+  function submit(event: SubmitEvent): void {
     event.preventDefault();
-    const form = new FormData(event.currentTarget as HTMLFormElement);
+    void once(() => make(new FormData(event.currentTarget as HTMLFormElement)));
+  }
+
+  async function make(form: FormData): Promise<void> {
     const text = (name: string) => String(form.get(name) ?? "").trim();
     try {
       const lifetime = { seconds: 3_600n * BigInt(text("hours")) };
-      setMade((await identity.createToken({ role, name: text("name"), selector: text("selector"), lifetime })).token);
+      const { token } = await identity.createToken({ role, name: text("name"), selector: text("selector"), lifetime });
+      setMade((last) => [{ name: text("name"), token }, ...last]);
       told.value = { text: `The token for ${text("name")} was created.`, failed: false };
     } catch (error) {
       told.value = { text: wordsFor(error), failed: true };
@@ -122,7 +128,7 @@ function NewToken() {
 
   return (
     <Panel title="New token">
-      <form class="filter" onSubmit={make}>
+      <form class="filter" onSubmit={submit}>
         <label>
           For whom
           <input class="short" name="name" required autocomplete="off" spellcheck={false} />
@@ -153,19 +159,19 @@ function NewToken() {
             ))}
           </select>
         </label>
-        <button type="submit" class="main">
+        <button type="submit" class="main" onClick={isRepeated}>
           Create token
         </button>
       </form>
-      {made && (
-        <div class="invitation">
-          <pre tabIndex={0}>{made}</pre>
-          <button type="button" onClick={() => navigator.clipboard.writeText(made)}>
+      {made.map(({ name, token }) => (
+        <div key={token} class="invitation">
+          <pre tabIndex={0}>{token}</pre>
+          <button type="button" onClick={() => navigator.clipboard.writeText(token)}>
             Copy
           </button>
-          <span class="faint">It is shown only now.</span>
+          <span class="faint">The token for {name} is shown only now.</span>
         </div>
-      )}
+      ))}
     </Panel>
   );
 }

@@ -8,6 +8,8 @@ import { clock } from "../components/Ago";
 import { StateBadge } from "../components/Badge";
 import { PageHeading } from "../components/Page";
 import { ofNode } from "../components/displayState";
+import { isRepeated, useOnce } from "../components/useOnce";
+import { packagesFor } from "./packages";
 
 interface Invitation {
   /** What to run on the host. */
@@ -20,6 +22,7 @@ export function AddNodePage() {
   const [invitations, setInvitations] = useState<readonly Invitation[]>([]);
   const [known] = useState(() => new Set(nodes.value.map((node) => node.name)));
   const [failure, setFailure] = useState("");
+  const once = useOnce();
 
   async function invite(isWitness: boolean) {
     setFailure("");
@@ -32,8 +35,7 @@ export function AddNodePage() {
     }
   }
 
-  const drivers = new Set(nodes.value.flatMap((node) => node.drivers.map(({ name }) => `microkernel-driver-${name}`)));
-  const packages = ["microkernel-core", "mkctl", ...[...drivers].sort()];
+  const { packages, foreign } = packagesFor(nodes.value.flatMap(({ drivers }) => drivers.map(({ name }) => name)));
   const joined = nodes.value.filter((node) => !known.has(node.name));
   const awaited = invitations.length - joined.length;
   const open = new Set(unfenced());
@@ -48,15 +50,16 @@ export function AddNodePage() {
               <code>{name}</code>{" "}
             </span>
           ))}
+          {foreign.length > 0 && <p>The cluster also uses these drivers, which have other sources: {foreign.join(", ")}.</p>}
         </li>
         <li>Create a join command for each host. Each command can be used once.</li>
         <li>Run it there as root.</li>
       </ol>
       <div class="actions">
-        <button type="button" class="main" onClick={() => invite(false)}>
+        <button type="button" class="main" onClick={(click) => isRepeated(click) || once(() => invite(false))}>
           Command for a host
         </button>
-        <button type="button" onClick={() => invite(true)}>
+        <button type="button" onClick={(click) => isRepeated(click) || once(() => invite(true))}>
           Command for a witness
         </button>
       </div>
