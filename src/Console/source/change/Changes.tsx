@@ -1,5 +1,6 @@
 import { declared, nameOf, titleOf, type Declared } from "../api/objects";
-import { differencesOf } from "../manifest/differences";
+import { differencesOf, type Difference } from "../manifest/differences";
+import { byLines } from "../manifest/lines";
 import { usersOf } from "./secrets";
 
 /** What objects would change, field by field. */
@@ -35,34 +36,53 @@ export function Changes({ changes }: { changes: ReturnType<typeof changesOf> }) 
             </dl>
           </details>
         ) : (
-          <table key={title} class="even">
-            <caption>
-              {title}
-              {users.length > 0 && `, which changes ${users.join(", ")}`}
-            </caption>
-            <thead>
-              <tr>
-                <th scope="col">Field</th>
-                <th scope="col">Now</th>
-                <th scope="col">Then</th>
-              </tr>
-            </thead>
-            <tbody>
-              {fields.map(({ path, before, after }) => (
-                <tr key={path}>
-                  <th scope="row">{path}</th>
-                  <td>
-                    <del>{before ?? "default"}</del>
-                  </td>
-                  <td>
-                    <ins>{after ?? "default"}</ins>
-                  </td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+          <DifferenceTable
+            key={title}
+            caption={users.length > 0 ? `${title}, which changes ${users.join(", ")}` : title}
+            headings={["Now", "Then"]}
+            fields={fields}
+          />
         ),
       )}
     </section>
   );
 }
+
+/** Lets a path break after its dots, and so not inside a word. */
+const breakable = (path: string) => path.split(/(?<=\.)/).flatMap((part) => [part, <wbr key={part} />]);
+
+export const DifferenceTable = ({
+  caption,
+  headings,
+  fields,
+}: {
+  caption: string;
+  headings: readonly [before: string, after: string];
+  fields: readonly Difference[];
+}) => (
+  <table class="even">
+    <caption>{caption}</caption>
+    <thead>
+      <tr>
+        {["Field", ...headings].map((heading) => (
+          <th key={heading} scope="col">
+            {heading}
+          </th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {fields.map(byLines).map(({ path, before, after }) => (
+        <tr key={path}>
+          <th scope="row">{breakable(path)}</th>
+          <td>
+            <del>{before ?? "default"}</del>
+          </td>
+          <td>
+            <ins>{after ?? "default"}</ins>
+          </td>
+        </tr>
+      ))}
+    </tbody>
+  </table>
+);

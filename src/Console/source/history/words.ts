@@ -5,6 +5,7 @@ import type { AgentRun, HistoryRecord } from "../../generated/microkernel/v1/his
 import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_pb.js";
 import { kindOf, nameOf } from "../api/objects";
 import { differencesOf } from "../manifest/differences";
+import { byLines } from "../manifest/lines";
 import { durationWords } from "../components/Ago";
 import { ofSeverity, type DisplayState } from "../components/displayState";
 
@@ -59,6 +60,7 @@ function changeWords({ who, origin, outcome, changes, action, target, detail }: 
       const title = `${kindOf((change.new ?? change.old)!)} ${nameOf((change.new ?? change.old)!)}`;
       if (!change.old || !change.new) return `${title} ${change.old ? "deleted" : "created"}`;
       return `${title} ${differencesOf(change.old, change.new)
+        .map(byLines)
         .map(({ path, before, after }) => `${path}: ${before ?? "default"} → ${after ?? "default"}`)
         .join(", ")}`;
     })
