@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
-import { allOf } from "../api/objects";
 import type { Fields, Tree } from "../manifest/tree";
 import { AddIcon, CloseIcon } from "../components/icons";
 import { Help, type Labelled } from "./Field";
+import { SecretChoice } from "./SecretChoice";
 import { TextInput } from "./TextInput";
 
 interface Row {
@@ -68,7 +68,7 @@ export function MapField({
               onInput={(event) => set({ name: event.currentTarget.value })}
             />
             {of === "references" ? (
-              <Reference label={`Value ${index + 1}`} value={row.value as Fields} onChange={(next) => set({ value: next })} />
+              <SecretChoice label={`Value ${index + 1}`} value={row.value as Fields} onChange={(next) => set({ value: next })} />
             ) : (
               <TextInput
                 aria-label={`Value ${index + 1}`}
@@ -102,23 +102,5 @@ export function MapField({
         <Help path={path}>{help}</Help>
       </div>
     </fieldset>
-  );
-}
-
-function Reference({ label, value, onChange }: { label: string; value: Fields; onChange: (value: Fields) => void }) {
-  const all = allOf("secret").flatMap(({ name: secret, spec }) => Object.keys(spec.values).map((key) => ({ secret, key })));
-  return (
-    <select
-      aria-label={label}
-      value={all.findIndex(({ secret, key }) => secret === value.secret && key === value.key)}
-      onChange={(event) => onChange(all[Number(event.currentTarget.value)] ?? {})}
-    >
-      <option value={-1}>Choose a secret …</option>
-      {all.map(({ secret, key }, index) => (
-        <option key={`${secret} ${key}`} value={index}>
-          {key} of {secret}
-        </option>
-      ))}
-    </select>
   );
 }

@@ -1,11 +1,13 @@
+import { allOf } from "../api/objects";
 import { to } from "../app/route";
 import { withField, type Fields } from "../manifest/tree";
 import { CloseIcon } from "../components/icons";
 import { Field, useControl, type Labelled } from "./Field";
+import { SecretChoice } from "./SecretChoice";
 import { typedValue, usersOf, type Reference } from "./secrets";
 import { TextInput } from "./TextInput";
 
-/** A password. One that is stored stays unless another is typed, or it is taken away. */
+/** A password. One that is stored stays unless another is typed or chosen, or it is taken away. */
 export function SecretField({
   value,
   onChange,
@@ -21,9 +23,17 @@ export function SecretField({
           {...useControl(labelled.path)}
           isSecret
           value={`${value?.[typedValue] ?? ""}`}
-          placeholder={isStored ? `unchanged: ${value.key} of the secret ${value.secret}` : undefined}
+          placeholder={isStored ? "type to replace it" : undefined}
           onChange={type}
         />
+        {allOf("secret").length > 0 && (
+          <SecretChoice
+            label={`Secret for ${labelled.label}`}
+            prompt="or a secret …"
+            value={value && !(typedValue in value) ? value : {}}
+            onChange={(chosen) => onChange(chosen.secret ? chosen : undefined)}
+          />
+        )}
         {isStored && (
           <button type="button" class="icon" aria-label={`Remove ${labelled.label}`} onClick={() => onChange(undefined)}>
             <CloseIcon />
