@@ -2,14 +2,15 @@ import { useState } from "preact/hooks";
 import { ObjectMetaSchema } from "../../generated/microkernel/v1/object_pb.js";
 import { changed, createOnly } from "../api/change";
 import type { FieldProblem } from "../api/failures";
-import { declared, type Declared } from "../api/objects";
+import { declared } from "../api/objects";
 import { Missing } from "../app/Missing";
 import { go, to } from "../app/route";
 import { kinds } from "../manifest/forms";
 import { helpOnField, helpOnMessage, wordsOf } from "../manifest/help";
+import { merged } from "../manifest/merge";
 import { fieldsIn, withField, writtenOf, type Fields } from "../manifest/tree";
 import { PageHeading, Panel, Reading } from "../components/Page";
-import { YamlBeside } from "../yaml/YamlBeside";
+import { YamlBeside, type TypedYaml } from "../yaml/YamlBeside";
 import { useAgent, useAgents } from "./agents";
 import { ChoiceField, Findings, hasPlace, TextField } from "./Field";
 import { kindForms } from "./kinds";
@@ -19,6 +20,7 @@ import { missingOf, Parameters } from "./Parameters";
 import { Review } from "./Review";
 import { withoutSecrets } from "./secrets";
 import { readManifests, useCheck, type Draft } from "./useCheck";
+import { useDraft } from "./useDraft";
 
 interface Subject {
   kind: string;
@@ -31,25 +33,36 @@ interface Subject {
 /** Declares an object of any kind, or changes one. */
 export function FormPage(subject: Subject) {
   const { kind, name } = subject;
-  const [known, setKnown] = useState<ReadonlyMap<string, Declared>>();
-  if (!known && declared.value) setKnown(declared.value);
-  if (!known) return <Reading />;
-  const before = known.get(`${kind}/${name}`);
-  // A cluster that has only defaults has no object.
-  const isThere = kindForms.has(kind) && (!name || before || kind === "Cluster");
-  return isThere ? <Form {...subject} known={known} /> : <Missing what={`${kind} ${name}`.trim()} />;
+  const [isThere, setThere] = useState<boolean>();
+  if (!declared.value) return <Reading />;
+  // A cluster that has only defaults has no object. The form stays when somebody else deletes its object.
+  if (isThere === undefined) setThere(kindForms.has(kind) && (!name || kind === "Cluster" || declared.value.has(`${kind}/${name}`)));
+  if (isThere === undefined) return <Reading />;
+  return isThere ? <Form {...subject} /> : <Missing what={`${kind} ${name}`.trim()} />;
 }
 
-/** @param known The objects as they were when somebody began; their revisions have a change of somebody else noticed. */
-function Form({ kind, name: oldName, hint, known }: Subject & { known: ReadonlyMap<string, Declared> }) {
-  const before = known.get(`${kind}/${oldName}`);
+interface Input {
+  typed: Fields;
+  /** What a new object is made a part of. */
+  joined: string;
+  yaml?: TypedYaml | undefined;
+}
+
+function Form({ kind, name: oldName, hint }: Subject) {
   const { home, begin, suggest, agents, joins } = kindForms.get(kind)!;
   const type = kinds.get(kind)!.message!;
-  const [typed, setTyped] = useState<Fields>(() =>
-    before ? writtenOf(before) : { kind, metadata: { name: oldName }, spec: begin?.(hint) ?? {} },
-  );
-  const [joined, setJoined] = useState(() => (oldName ? "" : (joins?.begin(hint) ?? "")));
-  const [isWriting, setWriting] = useState(false);
+  const oldTitle = `${kind}/${oldName}`;
+  const input = useDraft<Input>(() => {
+    const stored = declared.value!.get(oldTitle);
+    return {
+      typed: stored ? writtenOf(stored) : { kind, metadata: { name: oldName }, spec: begin?.(hint) ?? {} },
+      joined: oldName ? "" : (joins?.begin(hint) ?? ""),
+    };
+  });
+  const { typed, joined, yaml, known } = input.value;
+  const before = known.get(oldTitle);
+  const setTyped = (next: Fields) => input.update({ typed: next });
+  const [isWriting, setWriting] = useState(yaml !== undefined);
   const [isUnread, setUnread] = useState(false);
   const [metadata, spec] = [fieldsIn(typed.metadata), fieldsIn(typed.spec)];
   const setMetadata = (next: Fields) => setTyped({ ...typed, metadata: next });
@@ -81,9 +94,15 @@ function Form({ kind, name: oldName, hint, known }: Subject & { known: ReadonlyM
 
   const isYamlAhead = isWriting && isUnread;
   const isReady = name && !isYamlAhead && (!agents || agent.value || agent.failure);
-  const check = useCheck(isReady ? JSON.stringify([typed, manifest, joined]) : "", draft);
+  const check = useCheck(isReady ? JSON.stringify([typed, manifest, joined]) : "", known, draft);
   const isOwn = ({ about }: FieldProblem) => about === title;
   const noun = wordsOf(kind).toLowerCase();
+
+  function toggleYaml(): void {
+    if (yaml) input.update({ yaml: undefined });
+    setWriting(!isWriting);
+  }
+
   return (
     <div class={isWriting ? "form wide" : "form"}>
       <div class="heading">
@@ -91,8 +110,8 @@ function Form({ kind, name: oldName, hint, known }: Subject & { known: ReadonlyM
           {helpOnMessage(type).split(/(?<=\.) /)[0]}
         </PageHeading>
         {kind !== "Secret" && (
-          <button type="button" aria-pressed={isWriting} onClick={() => setWriting(!isWriting)}>
-            YAML beside the form
+          <button type="button" aria-pressed={isWriting} onClick={toggleYaml}>
+            {isYamlAhead ? "Discard the unfinished YAML" : "YAML beside the form"}
           </button>
         )}
       </div>
@@ -121,7 +140,13 @@ function Form({ kind, name: oldName, hint, known }: Subject & { known: ReadonlyM
                   />
                 )}
                 {!oldName && joins && (
-                  <ChoiceField path="joins" label={joins.label} value={joined} options={joins.options()} onChange={setJoined} />
+                  <ChoiceField
+                    path="joins"
+                    label={joins.label}
+                    value={joined}
+                    options={joins.options()}
+                    onChange={(next) => input.update({ joined: next })}
+                  />
                 )}
               </Panel>
             )}
@@ -150,10 +175,19 @@ function Form({ kind, name: oldName, hint, known }: Subject & { known: ReadonlyM
         </Findings.Provider>
         <div class="aside">
           {isWriting && (
-            <YamlBeside manifest={manifest} fixedName={oldName} onChange={(next) => setTyped(restore(next))} onUnread={setUnread} />
+            <YamlBeside
+              manifest={manifest}
+              fixedName={oldName}
+              typed={yaml}
+              onTyped={(next) => input.update({ yaml: next })}
+              onChange={(next) => setTyped(restore(next))}
+              onUnread={setUnread}
+            />
           )}
           <Review
             check={check}
+            draft={input}
+            merge={(now) => input.update({ typed: merged(typed, before, now.get(oldTitle)), known: now })}
             isShown={(one) => isOwn(one) && hasPlace(one.path)}
             label={oldName ? "Apply" : `Create ${name || "it"}`}
             back={to(...home(oldName))}

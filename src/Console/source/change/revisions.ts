@@ -4,7 +4,7 @@ import type { FieldProblem } from "../api/failures";
 import { declared, titleOf, type Declared } from "../api/objects";
 import { differencesOf } from "../manifest/differences";
 
-type Known = ReadonlyMap<string, Declared>;
+export type Known = ReadonlyMap<string, Declared>;
 
 /** Returns what an object without a revision would replace, as it was when the page was opened. */
 const replacedBy = (object: Declared, known: Known) =>
@@ -13,6 +13,10 @@ const replacedBy = (object: Declared, known: Known) =>
 /** Ties an object to what there was when the page was opened, so that it overwrites no later change of somebody else. */
 export const withRevision = (object: Declared, known: Known) =>
   changed(object, ({ metadata }) => void (metadata!.revision ||= replacedBy(object, known)?.metadata?.revision ?? createOnly));
+
+/** Whether the cluster would refuse an object, because somebody else has created, changed or deleted it. */
+export const isOutdated = (object: Declared): boolean =>
+  object.metadata!.revision !== (declared.value?.get(titleOf(object))?.metadata?.revision ?? createOnly);
 
 /**
  * Finds the holds and annotations that an object would remove although its author has not seen them. The cluster takes an object

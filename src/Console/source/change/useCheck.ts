@@ -1,13 +1,13 @@
-import { useRef, useState } from "preact/hooks";
+import { useMemo, useRef, useState } from "preact/hooks";
 import type { FieldWarning } from "../../generated/microkernel/v1/object_service_pb.js";
 import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_pb.js";
 import { objects as service, operations } from "../api/clients";
 import { pause } from "../api/connection";
-import { fieldProblems, plainPath, riskOf, sentenceOf, wordsFor, type FieldProblem } from "../api/failures";
+import { conflictOf, fieldProblems, plainPath, riskOf, sentenceOf, withoutFlags, wordsFor, type FieldProblem } from "../api/failures";
 import { declared, titleOf, type Declared } from "../api/objects";
 import { useAnswer, type Answer } from "../api/useAnswer";
 import { addressProblems } from "./addresses";
-import { unseenLosses, withRevision } from "./revisions";
+import { unseenLosses, withRevision, type Known } from "./revisions";
 
 /** A pause in typing. */
 const pauseMs = 300;
@@ -24,6 +24,8 @@ export interface Draft {
 export interface Check {
   /** What the cluster would take; empty while that is not known, and where it would not. */
   objects: readonly Declared[];
+  /** What was sent, if the cluster has refused it only because somebody else has changed one of them. */
+  overtaken?: readonly Declared[];
   problems: readonly FieldProblem[];
   /** What is taken, and may not be meant. */
   warnings: readonly FieldProblem[];
@@ -53,7 +55,7 @@ export async function readManifests(text: string, signal?: AbortSignal): Promise
 const problemOf = ({ about, path, message }: FieldWarning): FieldProblem => ({
   about: about ? `${about.kind}/${about.name}` : "",
   path: plainPath(path),
-  text: message,
+  text: withoutFlags(message),
 });
 
 /** A dry run that is refused for a risk is repeated with force, to learn whether anything else is in the way. */
@@ -105,6 +107,7 @@ async function check(
       plan,
     };
   } catch (error) {
+    if (conflictOf(error)) return { ...refused([{ about: "", path: "", text: wordsFor(error) }]), overtaken: objects };
     if (fieldProblems(error).length === 0) throw error;
     return refused(fieldProblems(error));
   }
@@ -113,12 +116,14 @@ async function check(
 /**
  * Has the cluster and the agents look at a draft whenever it has changed; nothing is declared.
  * @param key Differs when the draft does; empty: nothing is asked.
+ * @param known The objects that the draft is based on.
  */
-export function useCheck(key: string, draft: (signal: AbortSignal) => Draft | Promise<Draft>): Check {
+export function useCheck(key: string, known: Known, draft: (signal: AbortSignal) => Draft | Promise<Draft>): Check {
   const [old] = useState(readOldWarnings);
-  const [known] = useState(declared.value!);
+  const merges = useRef(0);
+  const basis = useMemo(() => merges.current++, [known]);
   const last = useRef(open);
-  const { value, failure } = useAnswer(key, async (call) => {
+  const { value, failure } = useAnswer(key && `${basis} ${key}`, async (call) => {
     await pause(pauseMs);
     call.signal.throwIfAborted();
     const { objects, problems = [], lineOf } = await draft(call.signal);

@@ -7,6 +7,7 @@ import { useAgents } from "../change/agents";
 import { ChoiceField, Findings, TextField } from "../change/Field";
 import { Review } from "../change/Review";
 import { useCheck, type Draft } from "../change/useCheck";
+import { useDraft } from "../change/useDraft";
 import { PageHeading, Panel, Reading } from "../components/Page";
 import type { Field, Recipe, Values } from "./recipe";
 import { recipes } from "./recipes";
@@ -38,23 +39,31 @@ const Choice = ({ address, title, summary }: { address: string; title: string; s
   </li>
 );
 
-async function expand({ request }: Recipe, values: Values, signal: AbortSignal): Promise<Draft> {
+async function expand({ request, missing }: Recipe, values: Values, signal: AbortSignal): Promise<Draft> {
   const { objects, mistakes } = await recipeBook.expand({ recipe: request(values) }, { signal });
-  return {
-    objects,
-    problems: mistakes.map(({ field, message, details }) => ({ about: "", path: field, text: [message, ...details].join(". ") })),
-  };
+  const refused = mistakes.map(({ field, message, details }) => ({ about: "", path: field, text: [message, ...details].join(". ") }));
+  // The cluster reports a missing driver for some recipes only, and would plan the starts of the others.
+  const lacking = (missing?.(values) ?? []).map((advice) => ({
+    about: "",
+    path: "",
+    text: `It could not start without a driver. ${advice}`,
+  }));
+  return { objects, problems: refused.length > 0 ? refused : lacking };
 }
 
 function Steps({ recipe }: { recipe: Recipe }) {
   const { title, summary, fields, needs } = recipe;
-  const [typed, setTyped] = useState<Values>(() => Object.fromEntries(fields.map((field) => [field.name, field.initial?.() ?? ""])));
+  const draft = useDraft<{ typed: Values }>(() => ({
+    typed: Object.fromEntries(fields.map((field) => [field.name, field.initial?.() ?? ""])),
+  }));
+  const { typed, known } = draft.value;
   const [isDone, setDone] = useState(false);
   const asked = fields.filter(({ when }) => when?.(typed) ?? true);
   const values: Values = Object.fromEntries(asked.map(({ name }) => [name, typed[name]!.trim()]).filter(([, value]) => value));
   const isFilled = asked.every(({ name, optional }) => optional || values[name]);
-  const check = useCheck(isFilled && !isDone ? JSON.stringify(values) : "", (signal) => expand(recipe, values, signal));
-  const known = useAgents();
+  const missing = recipe.missing?.(values) ?? [];
+  const check = useCheck(isFilled && !isDone ? JSON.stringify([values, missing]) : "", known, (signal) => expand(recipe, values, signal));
+  const agents = useAgents();
   if (isDone) return <Done recipe={recipe} values={values} />;
   const byField = (all: readonly FieldProblem[]) =>
     asked.flatMap((field) =>
@@ -75,15 +84,15 @@ function Steps({ recipe }: { recipe: Recipe }) {
                   key={field.name}
                   field={field}
                   value={typed[field.name]!}
-                  known={known}
-                  onChange={(value) => setTyped((last) => ({ ...last, [field.name]: value }))}
+                  known={agents}
+                  onChange={(value) => draft.update({ typed: { ...typed, [field.name]: value } })}
                 />
               ))}
             </Panel>
           </Findings.Provider>
           <Panel title="What it needs">
             <ul>
-              {needs(values).map((line) => (
+              {[...missing, ...needs(values)].map((line) => (
                 <li key={line}>{line}</li>
               ))}
             </ul>
@@ -92,6 +101,8 @@ function Steps({ recipe }: { recipe: Recipe }) {
         <div class="aside">
           <Review
             check={check}
+            draft={draft}
+            merge={(now) => draft.update({ known: now })}
             isShown={(one) => asked.some((field) => isAt(one, field, values))}
             label={`Create ${values.name || "it"}`}
             back={to("add")}

@@ -1,5 +1,5 @@
 // The form for a storage appliance.
-import { addressField, hostFields, hostsOf, members, missingDriver, nameField, type Recipe, type Values } from "./recipe";
+import { addressField, hostFields, hostsOf, isHost, members, missingDriver, nameField, type Recipe, type Values } from "./recipe";
 
 const isNfs = ({ protocol }: Values) => protocol !== "iscsi";
 
@@ -54,9 +54,8 @@ export const appliance: Recipe = {
     const { name, address, clients, directory } = values;
     return { case: "appliance", value: { name, address, clients, directory, iscsi: !isNfs(values), hosts: hostsOf(values) } };
   },
+  missing: (values) => ["iscsi", "md"].flatMap((driver) => missingDriver(driver, isHost(values))),
   needs: (values) => [
-    ...missingDriver("iscsi"),
-    ...missingDriver("md"),
     `Each node runs iscsid${isNfs(values) ? ", and has nfs-kernel-server with its units masked" : ""}. Debian has iscsid in open-iscsi.`,
   ],
   result: ({ name }) => ["group", name!],

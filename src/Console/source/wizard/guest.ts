@@ -12,6 +12,7 @@ function unusedDisks(): string[] {
 const parametersOf = ({ disk = "" }: Values) => specOf("resource", disk)?.parameters ?? {};
 const deviceOf = (values: Values) => parametersOf(values)["volume.0.device"] ?? "the device in the new disk's volume.0.device";
 const isShared = (values: Values) => values.live === "yes" || parametersOf(values)["dual-primary"] === "true";
+const hasCopy = (values: Values) => (node: string) => isHost(values)(node) || `on.${node}.address` in parametersOf(values);
 
 export const guest: Recipe = {
   title: "A guest on a replicated disk",
@@ -63,9 +64,9 @@ export const guest: Recipe = {
       value: { name, definition, disk, xen: agent === "xen:domain", hosts: hostsOf(values), liveMigration: live === "yes" },
     };
   },
+  missing: (values) =>
+    ["drbd", ...(values.agent === "xen:domain" ? ["xen"] : [])].flatMap((driver) => missingDriver(driver, hasCopy(values))),
   needs: (values) => [
-    ...missingDriver("drbd", isHost(values)),
-    ...(values.agent === "xen:domain" ? missingDriver("xen") : []),
     `The definition names ${deviceOf(values)} as the guest's disk.`,
     ...(isShared(values) ? ["For live migration root reaches the other node by ssh without a password."] : []),
     ...(values.agent === "xen:domain" ? [] : [`Libvirt does not start it by itself: virsh autostart --disable ${values.name || "GUEST"}`]),

@@ -1,7 +1,7 @@
 // The forms of the wizard. The cluster checks what is filled in, and makes the objects.
 import type { MessageInitShape } from "@bufbuild/protobuf";
 import type { ExpandRequestSchema } from "../../generated/microkernel/v1/recipe_pb.js";
-import { nodes } from "../api/status";
+import { isPresent, nodes } from "../api/status";
 
 /** By the name of each field that is asked for and filled in. */
 export type Values = Readonly<Record<string, string>>;
@@ -33,17 +33,17 @@ export interface Recipe {
   summary: string;
   fields: readonly Field[];
   request: (values: Values) => NonNullable<MessageInitShape<typeof ExpandRequestSchema>["recipe"]>;
-  /** What the hosts need for it. */
+  /** The drivers to install first, a sentence each. Nothing is created while one is missing. */
+  missing?: (values: Values) => readonly string[];
+  /** What else the hosts need for it. */
   needs: (values: Values) => readonly string[];
   /** What to look at once it is created. */
   result: (values: Values) => readonly [kind: "group" | "resource", name: string];
 }
 
-/** Says which of some nodes lack a driver that a recipe needs. */
-export function missingDriver(driver: string, isMeant: (node: string) => boolean = () => true): string[] {
-  const lacking = nodes.value.filter(
-    ({ name, witness, drivers }) => !witness && isMeant(name) && !drivers.some((one) => one.name === driver),
-  );
+/** Says which of some nodes lack a driver that a recipe needs. The drivers of an absent node are not known. */
+export function missingDriver(driver: string, isMeant: (node: string) => boolean): string[] {
+  const lacking = nodes.value.filter((node) => isPresent(node) && isMeant(node.name) && !node.drivers.some(({ name }) => name === driver));
   return lacking.length === 0 ? [] : [`Install microkernel-driver-${driver} on ${lacking.map(({ name }) => name).join(" and ")}.`];
 }
 

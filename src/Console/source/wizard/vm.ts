@@ -93,9 +93,9 @@ export const vm: Recipe = {
       network: networkOf(rest),
     },
   }),
-  needs: (values) => [
+  missing: (values) => missingDriver("libvirt", (node) => nodesOf(values).includes(node)),
+  needs: () => [
     ...poolNeeds(),
-    ...missingDriver("libvirt", (node) => nodesOf(values).includes(node)),
     "Both hosts run libvirt, and have the bridge.",
     "The guest starts once its disk is filled. Until then, the preview finds no node for it.",
   ],

@@ -19,7 +19,8 @@ export const pool: Recipe = {
   summary: "Space for replicated volumes and virtual machines, on one empty disk in each of two hosts.",
   fields: [nameField("Name of the pool."), ...hostFields(() => 2, "A disk that holds data is refused.")],
   request: (values) => ({ case: "pool", value: { name: values.name, hosts: hostsOf(values) } }),
-  needs: (values) => [...missingDriver("drbd", isHost(values)), "Both hosts have lvm2 and drbd-utils."],
+  missing: (values) => missingDriver("drbd", isHost(values)),
+  needs: () => ["Both hosts have lvm2 and drbd-utils."],
   result: ({ name }) => ["resource", name!],
 };
 

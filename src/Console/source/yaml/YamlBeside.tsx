@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { pause } from "../api/connection";
 import { kindOf, nameOf } from "../api/objects";
 import { useAnswer } from "../api/useAnswer";
@@ -10,23 +10,31 @@ import { YamlEditor } from "./YamlEditor";
 /** A pause in typing. */
 const pauseMs = 300;
 
+/** What somebody has typed. It stays as long as the form, as YAML, is what it was then or what was made of it. */
+export interface TypedYaml {
+  text: string;
+  form: string;
+}
+
 /** The object of a form as YAML: each follows the other. */
 export function YamlBeside({
   manifest,
   fixedName,
+  typed,
+  onTyped,
   onChange,
   onUnread,
 }: {
   manifest: Fields;
   /** The name that it keeps; empty for a new one. */
   fixedName: string;
+  typed: TypedYaml | undefined;
+  onTyped: (typed: TypedYaml) => void;
   onChange: (manifest: Fields) => void;
   /** Says whether the text has something that the form has not: it is being read, or has a mistake. */
   onUnread: (isUnread: boolean) => void;
 }) {
   const ofForm = writeManifests([manifest]);
-  // What somebody has typed stays, as long as the form is what it was then or what was made of it.
-  const [typed, setTyped] = useState<{ text: string; form: string }>();
   const text = typed?.form === ofForm ? typed.text : undefined;
   const read = useAnswer(text === undefined ? "" : `text ${text}`, async ({ signal }) => {
     await pause(pauseMs);
@@ -38,7 +46,7 @@ export function YamlBeside({
     if (!object || other || kindOf(object) !== manifest.kind) return [mistake(`One ${manifest.kind} is needed here.`)];
     if (fixedName && nameOf(object) !== fixedName) return [mistake(`The name stays ${fixedName}.`)];
     signal.throwIfAborted();
-    setTyped({ text: text!, form: writeManifests([writtenOf(object)]) });
+    onTyped({ text: text!, form: writeManifests([writtenOf(object)]) });
     onChange(writtenOf(object));
     return [];
   });
@@ -49,7 +57,7 @@ export function YamlBeside({
       label="The object as YAML"
       value={text ?? ofForm}
       problems={read.failure ? [mistake(read.failure)] : (read.value ?? [])}
-      onChange={(next) => setTyped({ text: next, form: ofForm })}
+      onChange={(next) => onTyped({ text: next, form: ofForm })}
     />
   );
 }

@@ -1,10 +1,12 @@
-import { useState } from "preact/hooks";
 import { changed } from "../api/change";
-import { declared, titleOf } from "../api/objects";
+import { declared, titleOf, type Declared } from "../api/objects";
 import { go, to } from "../app/route";
 import { kindForms } from "../change/kinds";
 import { Review } from "../change/Review";
+import type { Known } from "../change/revisions";
 import { readManifests, useCheck } from "../change/useCheck";
+import { useDraft } from "../change/useDraft";
+import { merged } from "../manifest/merge";
 import { writtenOf } from "../manifest/tree";
 import { writeManifests } from "../manifest/write";
 import { PageHeading, Reading } from "../components/Page";
@@ -18,9 +20,13 @@ export const YamlPage = ({ kind, name }: { kind: string; name: string }) =>
   declared.value ? <Page kind={kind} name={name} /> : <Reading />;
 
 function Page({ kind, name }: { kind: string; name: string }) {
-  const [before] = useState(() => declared.value!.get(`${kind}/${name}`));
-  const [text, setText] = useState(() => (before ? writeManifests([writtenOf(before)]) : template));
-  const check = useCheck(text === template ? "" : text, async (signal) => {
+  const draft = useDraft(() => {
+    const stored = declared.value!.get(`${kind}/${name}`);
+    return { text: stored ? writeManifests([writtenOf(stored)]) : template };
+  });
+  const { text, known } = draft.value;
+  const before = known.get(`${kind}/${name}`);
+  const check = useCheck(text === template ? "" : text, known, async (signal) => {
     const read = await readManifests(text, signal);
     // The revision has a change of somebody else noticed.
     const objects = read.objects.map((one) =>
@@ -32,6 +38,12 @@ function Page({ kind, name }: { kind: string; name: string }) {
   });
   const title = before ? `${kind} ${name}` : "New objects";
   const home = (before && kindForms.get(kind)?.home(name)) ?? [];
+
+  function merge(now: Known, mine: readonly Declared[]): void {
+    const manifests = mine.map((one) => merged(writtenOf(one), known.get(titleOf(one)), now.get(titleOf(one))));
+    draft.update({ text: writeManifests(manifests), known: now });
+  }
+
   return (
     <div class="form wide">
       <div class="heading">
@@ -50,9 +62,17 @@ function Page({ kind, name }: { kind: string; name: string }) {
         </select>
       </div>
       <div class="halves">
-        <YamlEditor label={title} value={text} problems={check.problems} onChange={setText} />
+        <YamlEditor label={title} value={text} problems={check.problems} onChange={(next) => draft.update({ text: next })} />
         <div class="aside">
-          <Review check={check} isShown={({ line }) => line !== undefined} label="Apply" back={to(...home)} done={() => go(...home)} />
+          <Review
+            check={check}
+            draft={draft}
+            merge={merge}
+            isShown={({ line }) => line !== undefined}
+            label="Apply"
+            back={to(...home)}
+            done={() => go(...home)}
+          />
         </div>
       </div>
     </div>
