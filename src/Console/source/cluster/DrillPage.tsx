@@ -1,4 +1,4 @@
-import { DrillAssurance, type DrillTakeover, DrillVerdict, DrillWeight } from "../../generated/microkernel/v1/drill_pb.js";
+import { DrillAssurance, type DrillTakeover, DrillWeight } from "../../generated/microkernel/v1/drill_pb.js";
 import { DrillService } from "../../generated/microkernel/v1/drill_service_pb.js";
 import { drills, patient } from "../api/clients";
 import { head, isChangeable } from "../api/status";
@@ -11,15 +11,15 @@ import { aged, type DisplayState } from "../components/displayState";
 import { Table } from "../components/Table";
 import { count, naturally } from "../components/words";
 
-/** A sidecar of an earlier version gives only the verdict. */
-export const ofVerdict = ({ verdict, assurance }: { verdict?: DrillVerdict; assurance?: DrillAssurance } = {}): DisplayState =>
-  verdict === DrillVerdict.FAILS || assurance === DrillAssurance.WOULD_FAIL
-    ? { word: "would fail", tone: "bad", shape: "cross" }
-    : assurance === DrillAssurance.PROVEN
-      ? { word: "proven", tone: "good", shape: "full" }
-      : verdict === DrillVerdict.SURVIVES || assurance === DrillAssurance.NO_OBSTACLE_FOUND
-        ? { word: "no obstacle found", tone: "good", shape: "half" }
-        : { word: "not known", tone: "uneasy", shape: "question" };
+const assurances: Record<DrillAssurance, DisplayState> = {
+  [DrillAssurance.WOULD_FAIL]: { word: "would fail", tone: "bad", shape: "cross" },
+  [DrillAssurance.PROVEN]: { word: "proven", tone: "good", shape: "full" },
+  [DrillAssurance.NO_OBSTACLE_FOUND]: { word: "no obstacle found", tone: "good", shape: "half" },
+  [DrillAssurance.UNSPECIFIED]: { word: "not known", tone: "uneasy", shape: "question" },
+};
+
+export const ofVerdict = ({ assurance = DrillAssurance.UNSPECIFIED }: { assurance?: DrillAssurance } = {}): DisplayState =>
+  assurances[assurance] ?? assurances[DrillAssurance.UNSPECIFIED];
 
 const ofWeight = (weight: DrillWeight): DisplayState =>
   weight === DrillWeight.OBSTACLE

@@ -139,10 +139,16 @@ function Outcome({ placements }: { placements: readonly { resource: string; node
           {moved.map(({ resource, from, node, reason }) => (
             <tr key={resource}>
               <th scope="row">
-                <a href={to("resource", resource)}>{resource}</a>
+                <a class="unbroken" href={to("resource", resource)}>
+                  {resource}
+                </a>
               </th>
-              <td>{from || "nowhere"}</td>
-              <td>{node || <strong class="failure">nowhere</strong>}</td>
+              <td>
+                <span class="unbroken">{from || "nowhere"}</span>
+              </td>
+              <td>
+                <span class="unbroken">{node || <strong class="failure">nowhere</strong>}</span>
+              </td>
               <td>{reason}</td>
             </tr>
           ))}

@@ -15,7 +15,7 @@ const apartMax = 3;
 /** What needs somebody, the worst first: each a headline, one cause and a button. */
 export function Problems() {
   if (causes.value.length === 0) return null;
-  const alike = Map.groupBy(causes.value, ({ code, severity }) => `${code} ${severity}`);
+  const alike = Map.groupBy(causes.value, (problem) => `${problem.code} ${severityOf(problem)}`);
   return (
     <Panel title="Problems" look="problems">
       {[...alike].map(([key, all]) => (all.length > apartMax ? <Many key={key} all={all} /> : <Each key={key} all={all} />))}
@@ -32,10 +32,6 @@ const RunbookLink = ({ code }: { code: string }) =>
     </a>
   );
 
-// An earlier core sends neither.
-const headlineOf = (problem: Problem) => problem.headline || `${problem.code} of ${nameOf(problem)}`;
-const causeOf = ({ cause, message }: Problem) => cause || message;
-
 function Each({ all }: { all: readonly Problem[] }) {
   const byName = Map.groupBy(
     all.toSorted((one, other) => naturally(nameOf(one), nameOf(other))),
@@ -47,9 +43,8 @@ function Each({ all }: { all: readonly Problem[] }) {
 }
 
 function One({ problem }: { problem: Problem }) {
-  const { code, about, message } = problem;
+  const { code, about, message, headline, cause } = problem;
   const displayState = ofSeverity(severityOf(problem));
-  const headline = headlineOf(problem);
   const page = about && ["Node", "Resource"].includes(about.kind) ? to(about.kind.toLowerCase(), about.name) : undefined;
   return (
     <article class={`problem ${displayState.tone}`}>
@@ -58,7 +53,7 @@ function One({ problem }: { problem: Problem }) {
       </h3>
       <Offers offers={remediesOf([problem])} />
       <p>
-        {causeOf(problem)}
+        {cause}
         <Results all={consequencesOf(problem)} />
       </p>
       <RunbookLink code={code} />
@@ -81,7 +76,7 @@ function One({ problem }: { problem: Problem }) {
 }
 
 function Results({ all }: { all: readonly Problem[] }) {
-  const lines = [...new Set(all.map(headlineOf))];
+  const lines = [...new Set(all.map(({ headline }) => headline))];
   const more = lines.length > apartMax ? `; and ${lines.length - apartMax} more` : "";
   return lines.length === 0 ? null : (
     <>
@@ -92,17 +87,24 @@ function Results({ all }: { all: readonly Problem[] }) {
   );
 }
 
+/** The cluster's headline for all problems of a code and severity is not true of a part of them. */
+function commonHeadlineOf(all: readonly Problem[]): string {
+  const { code, severity, headline, commonHeadline } = all[0]!;
+  const isComplete = causes.value.every((one) => all.includes(one) === (one.code === code && one.severity === severity));
+  return (isComplete && commonHeadline) || `${headline}, and ${all.length - 1} more`;
+}
+
 function Many({ all }: { all: readonly Problem[] }) {
   const first = all[0]!;
   const displayState = ofSeverity(severityOf(first));
   return (
     <article class={`problem ${displayState.tone}`}>
       <h3>
-        <StateBadge displayState={displayState} quiet /> {first.commonHeadline || headlineOf(first)}
+        <StateBadge displayState={displayState} quiet /> {commonHeadlineOf(all)}
       </h3>
       <Offers offers={remediesOf(all)} />
       <p>
-        {causeOf(first)} <span class="faint">({nameOf(first)})</span>
+        {first.cause} <span class="faint">({nameOf(first)})</span>
         <Results all={all.flatMap(consequencesOf)} />
       </p>
       <RunbookLink code={first.code} />

@@ -14,7 +14,7 @@ const byCause = computed(() => Map.groupBy(problems.value, ({ causedBy }) => (ca
 export const consequencesOf = (cause: Problem) => byCause.value.get(keyOf(cause)) ?? [];
 
 /** A cause is as bad as the worst that follows from it. */
-export const severityOf = (cause: Problem): Severity => Math.max(cause.severity, consequencesOf(cause)[0]?.severity ?? 0);
+export const severityOf = (cause: Problem): Severity => Math.max(cause.severity, ...consequencesOf(cause).map(({ severity }) => severity));
 
 /** The problems that follow from no other. */
 export const causes = computed(() => (byCause.value.get("") ?? []).toSorted((one, other) => severityOf(other) - severityOf(one)));

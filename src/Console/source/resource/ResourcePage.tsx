@@ -1,4 +1,4 @@
-import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
+import { RunState, type ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { declared } from "../api/objects";
 import { head } from "../api/status";
 import { Missing } from "../app/Missing";
@@ -51,7 +51,11 @@ export function ResourcePage({ name }: { name: string }) {
           </Panel>
           <Failures resources={members} />
           {head.value?.quorate && (
-            <Why name={name} occasion={`${members.map((one) => one.nodes)} ${constraints.map((one) => one.metadata?.revision)}`} />
+            <Why
+              name={name}
+              isActive={members.some(isActive)}
+              occasion={`${members.map(situationOf)} ${constraints.map((one) => one.metadata?.revision)}`}
+            />
           )}
           <Panel title="Constraints" offers={newConstraints(group || name)}>
             <Dependencies name={name} />
@@ -70,6 +74,24 @@ export function ResourcePage({ name }: { name: string }) {
         </div>
       </div>
     </>
+  );
+}
+
+const isActive = ({ nodes, state }: ResourceStatus): boolean => nodes.length > 0 && state !== RunState.FAILED;
+
+/** Changes whenever the explanation of a resource's place may. */
+const situationOf = ({ nodes, state, disabled, managed, failures }: ResourceStatus): string =>
+  JSON.stringify([nodes, state, disabled, managed, failures.map(({ node, count }) => [node, count])]);
+
+/** The cluster's reason may be only the message of a failure, which can be old and from another node. */
+function Reason({ resource: { reason, failures } }: { resource: ResourceStatus }) {
+  const failure = failures.findLast((one) => one.reason === reason);
+  if (!reason) return null;
+  if (!failure) return <p>{reason}</p>;
+  return (
+    <p>
+      Its {failure.operation} failed on {failure.node} <Ago time={failure.time} suffix=" ago" />: {reason}
+    </p>
   );
 }
 
@@ -96,7 +118,7 @@ function State({ resource, named }: { resource: ResourceStatus; named: boolean }
           </span>
         )}
       </p>
-      {resource.reason && <p>{resource.reason}</p>}
+      <Reason resource={resource} />
       {resource.obstacles.map(({ node, code, reason }) => (
         <p key={`${node} ${reason}`} class="banner uneasy">
           <strong>{node} cannot take it over</strong> ({code}): {reason}

@@ -6,10 +6,10 @@ import { infinity } from "../manifest/scalars";
 import { Fold, Panel } from "../components/Page";
 
 /** Why it runs where it runs: what each node has for it and against it. */
-export function Why({ name, occasion }: { name: string; occasion: unknown }) {
+export function Why({ name, isActive, occasion }: { name: string; isActive: boolean; occasion: unknown }) {
   const { value: plan, failure } = useAnswer(name, (call) => operations.getPlan({ explain: name }, call), occasion);
   return (
-    <Panel title="Why it is here">
+    <Panel title={isActive ? "Why it is here" : "Why it is not running"}>
       {failure && <p class="failure">{failure}</p>}
       {!plan && !failure && <p class="faint">Asking the cluster …</p>}
       {plan?.explanations.map(({ placement, nodes }, index) => (
@@ -30,9 +30,13 @@ export function Why({ name, occasion }: { name: string; occasion: unknown }) {
               {nodes.map((node) => (
                 <tr key={node.node}>
                   <th scope="row">
-                    <a href={to("node", node.node)}>{node.node}</a>
+                    <a class="unbroken" href={to("node", node.node)}>
+                      {node.node}
+                    </a>
                   </th>
-                  <td>{verdict(node, node.node === placement?.node)}</td>
+                  <td>
+                    <span class="unbroken">{verdict(node, node.node === placement?.node)}</span>
+                  </td>
                   <td>{reasons(node)}</td>
                 </tr>
               ))}
