@@ -327,6 +327,8 @@ test("of two people who create or replace one object, the second gets a conflict
     await applyOn(page).click();
     await sees(/Location\/both.*Somebody else has changed it/, page);
     await page.getByRole("status").getByRole("button", { name: "Close" }).click();
+    await panel("Conflict").waitFor();
+    await link("Cancel").click();
   }
   await open("Constraints");
   await sees("(score 30)");

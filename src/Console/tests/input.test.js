@@ -2,14 +2,15 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkAccess, go, picture } from "./browser.js";
+import { apply, field, review, submit } from "./input/form.js";
 import { visit } from "./visit.js";
 import { node, object, office, resource, status } from "./worlds.js";
+import "./input/conflicts.js";
+import "./input/drafts.js";
+import "./input/review.js";
 
 const pem = "-----BEGIN KEY-----\nbm90IGEgcmVhbCBvbmU=\n-----END KEY-----\n";
 const clipboard = { permissions: ["clipboard-read", "clipboard-write"] };
-const field = (page, label) => page.getByLabel(label, { exact: true });
-const review = (page) => page.getByRole("region", { name: "Review" });
-const submit = (page) => review(page).getByRole("button", { name: /^(Apply|Create)/ });
 const sent = (world, kind) =>
   world.applied.filter(({ spec }) => spec.case === kind).map(({ metadata, spec }) => [metadata.name, spec.value]);
 const secretsSent = (world) => sent(world, "secret").map(([name, { values }]) => [name, values]);
@@ -17,11 +18,6 @@ const secretsSent = (world) => sent(world, "secret").map(([name, { values }]) =>
 async function paste(page, label, text) {
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
   await field(page, label).press("Control+v");
-}
-
-async function apply(page) {
-  await submit(page).click();
-  await page.getByRole("status").getByText("Applied").waitFor();
 }
 
 async function openEditor(page, text) {

@@ -300,7 +300,7 @@ test("storage: progress of a resync, a guest on its way, a bond that has lost a 
 
 test("names and messages of others stay text", () => {
   const world = office();
-  world.status.status.problems[1].message = "<img src=x onerror=alert(1)><b>bold</b>";
+  world.status.status.problems[1].cause = "<img src=x onerror=alert(1)><b>bold</b>";
   return visit(world, async (page) => {
     await page.getByText("<img src=x onerror=alert(1)><b>bold</b>").waitFor();
     assert.equal(await page.locator(".problems img, .problems b").count(), 0);

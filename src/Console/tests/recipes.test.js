@@ -70,13 +70,15 @@ test("the cluster's objects are checked, shown and applied; what an agent refuse
   });
 });
 
-test("a guest on a new disk asks for live migration, and says which driver is missing", () => {
+test("a guest on a new disk asks for live migration, and can be created once its driver is installed", () => {
   const world = office();
   world.expand = () => ({ objects: [resource("mail-disk", "drbd:resource")] });
-  return visit(world, async (page) => {
+  return visit(world, async (page, server) => {
     await go(page, "#/add/guest");
     await fill(page, { Name: "mail", Definition: "/etc/mail.xml", "First disk": "/dev/a", "Second disk": "/dev/a" });
-    await page.getByText("Install microkernel-driver-drbd on vapp1 and vapp2").waitFor();
+    await page.getByRole("alert").getByText("Install microkernel-driver-drbd on vapp1 and vapp2").waitFor();
+    assert.ok(await page.getByRole("button", { name: "Create mail" }).isDisabled());
+    server.publish({ status: world.status.status, nodes: ["vapp1", "vapp2"].map((name) => node(name, { drivers: [{ name: "drbd" }] })) });
     await page.getByText("Resource/mail-disk is new").waitFor();
     await picture(page, "wizard-guest");
     assert.deepEqual(toJson(ExpandRequestSchema, world.asked.Expand.at(-1)).definedGuest, {
@@ -85,6 +87,26 @@ test("a guest on a new disk asks for live migration, and says which driver is mi
       hosts: ["vapp1", "vapp2"].map((node) => ({ node, disk: "/dev/a" })),
       liveMigration: true,
     });
+  });
+});
+
+test("an appliance promises no starts while its hosts lack a driver", () => {
+  const world = office();
+  world.expand = () => ({ objects: [resource("files-array", "md:array")] });
+  return visit(world, async (page) => {
+    await go(page, "#/add/appliance");
+    await fill(page, {
+      Name: "files",
+      Address: "10.1.4.9/24",
+      Directory: "/srv/f",
+      Clients: "*",
+      "First disk": "/dev/a",
+      "Second disk": "/dev/a",
+    });
+    await page.getByRole("alert").getByText("Install microkernel-driver-md on vapp1 and vapp2").waitFor();
+    await picture(page, "wizard-no-driver");
+    assert.equal(await page.getByText("The cluster will do this").count(), 0);
+    assert.ok(await page.getByRole("button", { name: "Create files" }).isDisabled());
   });
 });
 

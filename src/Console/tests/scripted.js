@@ -50,7 +50,18 @@ const frame = (flag, bytes) => {
 };
 const message = (schema, value) => frame(0, toBinary(schema, create(schema, value)));
 const ending = (code) => frame(0x80, Buffer.from(`grpc-status: ${code}\r\n`));
-const [ok, aborted, unavailable, unauthenticated] = [0, 10, 14, 16].map(ending);
+const [ok, unavailable, unauthenticated] = [0, 14, 16].map(ending);
+
+/** Ends a call with a code and the cluster's words. */
+export const failing = (code, text) => frame(0x80, Buffer.from(`grpc-status: ${code}\r\ngrpc-message: ${encodeURIComponent(text)}\r\n`));
+
+function conflict({ metadata: { name, revision }, spec }) {
+  const title = `${spec.case[0].toUpperCase()}${spec.case.slice(1)}/${name}`;
+  return failing(
+    10,
+    revision < 0n ? `${title} has been created meanwhile` : `${title}: metadata.revision is ${revision}, but it was changed at 0`,
+  );
+}
 
 /** As the core compares revisions: 0 replaces anything, and -1 nothing. */
 function isOutdated({ metadata: { name, revision }, spec }, stored) {
@@ -126,7 +137,8 @@ const answersOf = (world, declare) => ({
   Snapshot: () => ({ blob: Buffer.alloc(100) }),
   ReadManifests: ({ text }) => readManifest(text),
   Apply: ({ objects, dryRun, force }) => {
-    if (objects.some((one) => isOutdated(one, world.objects ?? []))) return aborted;
+    const outdated = objects.find((one) => isOutdated(one, world.objects ?? []));
+    if (outdated) return conflict(outdated);
     const problems = world.refuse?.(objects) ?? {};
     if (Object.keys(problems).length > 0) return refusal(problems);
     if (world.risk && !force) return failure(9, "microkernel.v1.ForcibleRisk", write([[1, world.risk]]));
@@ -139,6 +151,7 @@ const answersOf = (world, declare) => ({
  * Serves a world: `status` (a WatchStatusResponse), `objects`, `history`, `incidents`, `plan`, `expand` (answers a recipe), `agents` by name,
  * `refuse` (returns what is wrong with objects, by field), `warn` (returns warnings), `risk`, the caller's `role`, and `hasEnded` for a session
  * that is over. Requests are kept in `asked` by method, what was declared in `applied`.
+ * `answers` replaces what methods answer; each gets the request and the caller's token.
  * What is published goes to every page that follows the status.
  */
 export async function serve(world) {
@@ -157,10 +170,10 @@ export async function serve(world) {
   let head = world.status.status;
   const beat = setInterval(() => send("WatchStatus", WatchStatusResponseSchema, { status: head }), 2_000);
 
-  async function call({ name, input, output }, body, answer) {
+  async function call({ name, input, output }, body, token, answer) {
     const request = fromBinary(input, body.subarray(5));
     (world.asked[name] ??= []).push(request);
-    const result = world.hasEnded ? unauthenticated : await (answers[name]?.(request) ?? {});
+    const result = world.hasEnded ? unauthenticated : await ((world.answers?.[name] ?? answers[name])?.(request, token) ?? {});
     if (Buffer.isBuffer(result)) return answer.end(result);
     for (const value of [result].flat()) answer.write(message(output, value));
     if (!name.startsWith("Watch") && !request.follow) return answer.end(ok);
@@ -179,7 +192,7 @@ export async function serve(world) {
     else if (methods.has(name)) {
       const body = await buffer(request);
       answer.writeHead(200, { "content-type": "application/grpc-web+proto", ...toAll }).flushHeaders();
-      await call(methods.get(name), body, answer);
+      await call(methods.get(name), body, request.headers.authorization?.replace("Bearer ", ""), answer);
     } else if (existsSync(`${folder}${name}.br`)) {
       answer.writeHead(200, { "content-type": types[name.split(".").at(-1)], "content-encoding": "br" });
       answer.end(readFileSync(`${folder}${name}.br`));
@@ -196,6 +209,11 @@ export async function serve(world) {
     declare: (object) => {
       world.objects.push(object);
       send("Watch", WatchResponseSchema, { change: Change.PUT, object });
+    },
+    /** As a colleague does. */
+    remove: (object) => {
+      world.objects.splice(world.objects.indexOf(object), 1);
+      send("Watch", WatchResponseSchema, { change: Change.DELETED, object });
     },
     /** As a host without power: its connections stay open, and nothing comes. */
     fallSilent: () => void (isSilent = true),

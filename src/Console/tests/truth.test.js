@@ -11,6 +11,9 @@ import { failover, operation, planWithout, reported } from "./past.js";
 import { serve } from "./scripted.js";
 import { visit } from "./visit.js";
 import { busy, crisis, node, office, resource, status } from "./worlds.js";
+import "./truth/actions.js";
+import "./truth/reports.js";
+import "./truth/sessions.js";
 
 /** 74 resources move; payroll, which the plan names last, is left without a node. */
 function withLoss() {
@@ -68,13 +71,16 @@ test("a question cannot be confirmed before the cluster has said what would foll
   });
 });
 
-test("fencing the node that the quorum needs: the question says so", () => {
+test("fencing the node that the quorum needs: the question says so once, in the cluster's words", () => {
   const world = busy();
   world.status.nodes[2].state = NodeState.OFFLINE;
+  world.plan = { obstacles: ["with vapp2 switched off, only 1 of 3 voters would be left, so the cluster would lose its quorum"] };
   return visit(world, async (page) => {
     await go(page, "#/node/vapp2");
     await page.getByRole("button", { name: "Fence vapp2" }).click();
-    await page.getByRole("dialog").getByText("only 1 of 3 nodes is online, and a quorum needs 2").waitFor();
+    await page.getByRole("dialog").getByText("only 1 of 3 voters would be left").waitFor();
+    assert.equal(await page.getByRole("dialog").getByText("quorum").count(), 1);
+    assert.equal(world.asked.GetPlan.at(-1).checked.case, "checkedFence");
   });
 });
 

@@ -48,6 +48,7 @@ export const object = (name, kind, value, metadata = {}) => ({ metadata: { name,
 
 /** Makes the first answer of WatchStatus. */
 export function status(nodes, resources, more = {}) {
+  for (const problem of more.problems ?? []) problem.cause ??= problem.message;
   return {
     status: {
       cluster: "office",
@@ -127,9 +128,10 @@ export function office() {
       rings: [{ name: "hb0", peers: [{ node: "vapp2", heard: true, address: "10.20.1.2", roundTrip: { nanos: 1e6 } }] }],
       drill: {
         verdict: DrillVerdict.FAILS,
+        assurance: DrillAssurance.WOULD_FAIL,
         summary: "would not survive the loss of vapp1",
         time: before(90),
-        losses: [{ node: "vapp1", verdict: DrillVerdict.FAILS }],
+        losses: [{ node: "vapp1", verdict: DrillVerdict.FAILS, assurance: DrillAssurance.WOULD_FAIL }],
       },
     }),
     drill: {
@@ -336,7 +338,12 @@ export function busy() {
   return {
     status: status(nodes, resources, {
       fenceDevices: [{ name: "bmc", took: { seconds: 1n } }],
-      drill: { verdict: DrillVerdict.SURVIVES, summary: "no obstacle found for the loss of any host", time: before(250) },
+      drill: {
+        verdict: DrillVerdict.SURVIVES,
+        assurance: DrillAssurance.NO_OBSTACLE_FOUND,
+        summary: "no obstacle found for the loss of any host",
+        time: before(250),
+      },
     }),
     objects: [
       ...names.map((name) => object(name, "resource", { agent: "ocf:heartbeat:Dummy" })),
@@ -406,7 +413,12 @@ export function crisis() {
     node("witness", { witness: true }),
   ];
   const health = { severity: Severity.CRITICAL, headline: "vapp1 is offline, and 13 resources are down" };
-  const drill = { verdict: DrillVerdict.FAILS, summary: "would not survive the loss of vapp2", time: before(30) };
+  const drill = {
+    verdict: DrillVerdict.FAILS,
+    assurance: DrillAssurance.WOULD_FAIL,
+    summary: "would not survive the loss of vapp2",
+    time: before(30),
+  };
   return {
     ...world,
     incidents: [reported(at, "payroll")],
