@@ -94,10 +94,25 @@ test("a session that cannot be ended at once is ended when the cluster can do it
     world,
     async (page) => {
       await signOut(page);
-      await page.getByText("could not end it").waitFor();
+      await page.getByText("The cluster answered: there is no quorum. Leave this page open").waitFor();
       world.answers.SignOut = (_, sent) => void valid.delete(sent);
       await page.getByRole("status").waitFor({ state: "detached" });
       assert.equal(valid.size, 0);
+    },
+    { token },
+  );
+});
+
+test("a session that has ended only on the nodes in reach: the page keeps saying so", () => {
+  const words = "the session has ended on the nodes that vapp1 reaches, and ends on all when there is a quorum";
+  const valid = new Set([token]);
+  const world = withTokens(valid);
+  world.answers.SignOut = (_, sent) => (valid.delete(sent) ? failing(14, words) : failing(16, "no such token"));
+  return visit(
+    world,
+    async (page) => {
+      await signOut(page);
+      await page.getByText(`This browser has forgotten your session. The cluster answered: ${words}.`, { exact: true }).waitFor();
     },
     { token },
   );
