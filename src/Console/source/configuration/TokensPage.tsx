@@ -13,10 +13,13 @@ import { naturally, some } from "../components/words";
 
 const roles = {
   viewer: "viewer: only looks",
-  "resource-operator": "resource-operator: restarts resources with certain labels",
+  "resource-restarter": "resource-restarter: restarts resources with certain labels",
+  "resource-operator": "resource-operator: also stops and starts them",
   operator: "operator: moves and fences",
   admin: "admin: changes everything",
 };
+
+const rolesWithLabels = ["resource-restarter", "resource-operator"];
 
 const lifetimes = [
   [8, "8 hours"],
@@ -143,7 +146,7 @@ function NewToken() {
             ))}
           </select>
         </label>
-        {role === "resource-operator" && (
+        {rolesWithLabels.includes(role) && (
           <label>
             Labels
             <input class="short" name="selector" required placeholder="team=shop" autocomplete="off" />
