@@ -1,4 +1,6 @@
+import { computed } from "@preact/signals";
 import { operations } from "../api/clients";
+import { declared } from "../api/objects";
 import { isOnline, nodes, resources } from "../api/status";
 import { useAnswer } from "../api/useAnswer";
 import { go, route, to } from "../app/route";
@@ -20,6 +22,9 @@ const whats: [What, string][] = [
   ["moved", "something moves"],
 ];
 
+/** Is another value whenever a plan may have changed. */
+const situation = computed(() => [nodes.value, resources.value, declared.value]);
+
 /** What the cluster would do if something happened; the address says what, so that it can be sent to somebody. */
 export function WhatIfPage() {
   const [, asked = "lost", name = "", target = ""] = route.value;
@@ -27,8 +32,10 @@ export function WhatIfPage() {
   const hosts = nodes.value.filter((node) => !node.witness && isOnline(node)).map((node) => node.name);
   const wholes = [...new Set(resources.value.filter((one) => one.nodes.length > 0).map((one) => one.group || one.name))];
   const subject = name || (what === "moved" ? wholes[0] : hosts[0]) || "";
-  const answer = useAnswer(subject && `${what} ${subject} ${target}`, (call) =>
-    operations.getPlan(supposition(what, subject, target), call),
+  const answer = useAnswer(
+    subject && `${what} ${subject} ${target}`,
+    (call) => operations.getPlan(supposition(what, subject, target), call),
+    situation.value,
   );
   return (
     <>
