@@ -138,7 +138,7 @@ function isAt({ about, path }: FieldProblem, { name, also, fills }: Field, value
 }
 
 function WizardField({
-  field: { name, label, help, placeholder, options, optional, agents },
+  field: { name, label, help, placeholder, options, optional, agents, isLong },
   value,
   known,
   onChange,
@@ -155,6 +155,7 @@ function WizardField({
     <TextField
       {...shared}
       placeholder={placeholder ?? (optional ? "none" : undefined)}
+      isLong={isLong}
       onChange={onChange}
       suggestions={agents && known.filter((one) => agents.some((begin) => one.startsWith(begin)))}
     />

@@ -20,6 +20,8 @@ export interface Field {
   agents?: readonly string[];
   /** Whether it is asked for. */
   when?: (values: Values) => boolean;
+  /** Whether it has several lines. */
+  isLong?: boolean;
   /** Whether it may stay empty. */
   optional?: boolean;
   /** Another path whose mistakes belong here. */

@@ -1,4 +1,5 @@
 // The things that people build first.
+import { adopted } from "./adopted";
 import { appliance } from "./appliance";
 import { guest } from "./guest";
 import { postgres } from "./postgres";
@@ -49,4 +50,4 @@ const address: Recipe = {
   result: ({ name }) => ["resource", name!],
 };
 
-export const recipes: Readonly<Record<string, Recipe>> = { service, address, postgres, pool, volume, vm, guest, share, appliance };
+export const recipes: Readonly<Record<string, Recipe>> = { service, address, postgres, pool, volume, vm, adopted, guest, share, appliance };
