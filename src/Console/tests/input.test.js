@@ -281,11 +281,11 @@ function withParts() {
 }
 
 for (const [name, words, buttons] of [
-  ["pg", /mkctl postgres delete pg'/, ["Close"]],
-  ["pg-patroni", /mkctl postgres delete pg'/, ["Close"]],
+  ["pg", /Delete the database pg\?/, ["Cancel", "Delete"]],
+  ["pg-patroni", /Delete the database pg\?/, ["Cancel", "Delete"]],
   ["fast", /web-disk0 keeps its data in fast/, ["Close"]],
   ["web-disk0", /web keeps its data in web-disk0/, ["Close"]],
-  ["web", /These volumes stay.*web-disk0/, ["Cancel", "Delete"]],
+  ["web", /volumes are deleted with it. Their data is kept/, ["Cancel", "Delete"]],
 ]) {
   test(`deleting ${name} leaves nothing half deleted without saying so`, () =>
     visit(withParts(), async (page) => {

@@ -19,6 +19,7 @@ const addresses = [
   "history/since=30d",
   "what-if/lost/vapp1",
   "drill",
+  "jobs",
   "constraints",
   "fencing",
   "rings",
@@ -281,11 +282,8 @@ test("split brain: the front page says it and leads to whose data is kept, and o
     server.publish({ status: { ...world.status.status, problems: [] } });
     await disk.getByText("Split brain.", { exact: true }).waitFor({ state: "detached" });
     assert.deepEqual(
-      world.asked.InstructResource.map(({ node, command, arguments: { keep } }) => [node, command, keep]),
-      [
-        ["vapp2", "resolve", "vapp1"],
-        ["vapp1", "resolve", "vapp1"],
-      ],
+      world.asked.InstructResource.map(({ node, nextNodes, command, arguments: { keep } }) => [node, nextNodes, command, keep]),
+      [["vapp2", ["vapp1"], "resolve", "vapp1"]],
     );
   });
 });

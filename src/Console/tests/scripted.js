@@ -7,11 +7,13 @@ import { createServer } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { KV, Maintenance } from "../generated/etcdserverpb/rpc_pb.js";
 import { DrillService } from "../generated/microkernel/v1/drill_service_pb.js";
-import { EventService } from "../generated/microkernel/v1/event_pb.js";
+import { EventService, ListEventsResponseSchema } from "../generated/microkernel/v1/event_pb.js";
 import { FencingService } from "../generated/microkernel/v1/fencing_service_pb.js";
 import { GuestService } from "../generated/microkernel/v1/guest_pb.js";
 import { HistoryService } from "../generated/microkernel/v1/history_service_pb.js";
 import { IdentityService } from "../generated/microkernel/v1/identity_pb.js";
+import { JobService, WatchJobResponseSchema } from "../generated/microkernel/v1/job_pb.js";
+import { CallFailureCode, CallFailureSchema } from "../generated/microkernel/v1/obstacle_pb.js";
 import { NodeDriverService } from "../generated/microkernel/v1/node_driver_service_pb.js";
 import { ObjectService, WatchResponse_Change as Change, WatchResponseSchema } from "../generated/microkernel/v1/object_service_pb.js";
 import { OperationService } from "../generated/microkernel/v1/operation_pb.js";
@@ -30,6 +32,7 @@ const services = [
   HistoryService,
   IdentityService,
   IncidentService,
+  JobService,
   KV,
   Maintenance,
   NodeDriverService,
@@ -57,11 +60,19 @@ export const failing = (code, text) => frame(0x80, Buffer.from(`grpc-status: ${c
 
 function conflict({ metadata: { name, revision }, spec }) {
   const title = `${spec.case[0].toUpperCase()}${spec.case.slice(1)}/${name}`;
-  return failing(
-    10,
-    revision < 0n ? `${title} has been created meanwhile` : `${title}: metadata.revision is ${revision}, but it was changed at 0`,
-  );
+  return coded(10, CallFailureCode.OBJECT_CHANGED, `${title} was ${revision < 0n ? "created" : "changed"} after it was read`);
 }
+
+const coded = (status, code, text) =>
+  failure(status, [["microkernel.v1.CallFailure", toBinary(CallFailureSchema, create(CallFailureSchema, { code }))]], text);
+
+/** Refuses a confirmation whose preview is no longer true. */
+export const outdated = () => coded(9, CallFailureCode.PREVIEW_OUTDATED, "this would not do what its preview showed");
+
+const forcible = (risk) => ["microkernel.v1.ForcibleRisk", write([[1, risk]])];
+
+/** Refuses a call for a risk that force would accept. */
+export const risky = (risk) => failure(9, [forcible(risk)], `${risk}, or use --force`);
 
 /** As the core compares revisions: 0 replaces anything, and -1 nothing. */
 function isOutdated({ metadata: { name, revision }, spec }, stored) {
@@ -70,7 +81,7 @@ function isOutdated({ metadata: { name, revision }, spec }, stored) {
 }
 
 /** Refuses a call for fields, as { "Resource/web: spec.parameters.ip": "why" }: a google.rpc.BadRequest among the details. */
-function refusal(problems) {
+export function refusal(problems, risk) {
   const violations = Object.entries(problems).map(([field, text]) => [
     1,
     write([
@@ -78,7 +89,7 @@ function refusal(problems) {
       [2, text],
     ]),
   ]);
-  return failure(3, "google.rpc.BadRequest", write(violations));
+  return failure(3, [["google.rpc.BadRequest", write(violations)], ...(risk ? [forcible(risk)] : [])]);
 }
 
 const write = (fields, writer = new BinaryWriter()) =>
@@ -89,28 +100,39 @@ const write = (fields, writer = new BinaryWriter()) =>
     )
     .finish();
 
-/** Ends a call with a code and one detail. */
-function failure(code, type, detail) {
-  const any = write([
-    [1, `type.googleapis.com/${type}`],
-    [2, detail],
+/** Ends a call with a code and details, each a type and its bytes. */
+function failure(code, typed, text = "refused") {
+  const anys = typed.map(([type, detail]) => [
+    3,
+    write([
+      [1, `type.googleapis.com/${type}`],
+      [2, detail],
+    ]),
   ]);
-  const details = write(
-    [
-      [2, "refused"],
-      [3, any],
-    ],
-    new BinaryWriter().tag(1, WireType.Varint).int32(code),
-  );
+  const details = write([[2, text], ...anys], new BinaryWriter().tag(1, WireType.Varint).int32(code));
   return frame(
     0x80,
-    Buffer.from(`grpc-status: ${code}\r\ngrpc-message: refused\r\ngrpc-status-details-bin: ${Buffer.from(details).toString("base64")}\r\n`),
+    Buffer.from(
+      `grpc-status: ${code}\r\ngrpc-message: ${encodeURIComponent(text)}\r\ngrpc-status-details-bin: ${Buffer.from(details).toString("base64")}\r\n`,
+    ),
   );
 }
 
+const reads =
+  /\/(GetCaller|WatchStatus|Watch|List|ListEvents|ListIncidents|ListHistory|ListGuests|GetPlan|GetAgent|GetDriver|GetHostLoad)$/;
+
+/** What each role may call besides those, as far as the tests need it. */
+const granted = {
+  viewer: /\/(ListFencings|GetDrill|ListJobs|WatchJob)$/,
+  "resource-restarter": /\/Restart$/,
+  "resource-operator": /\/(Restart|Apply)$/,
+};
+
+export const methodsOf = (role) => [...methods.keys()].filter((name) => !granted[role] || reads.test(name) || granted[role].test(name));
+
 /** What a world answers, by method: a message, several, or how the call ends. All other methods answer an empty message. */
 const answersOf = (world, declare) => ({
-  GetCaller: () => ({ name: "anna", role: world.role ?? "admin", methods: world.role === "viewer" ? [] : [...methods.keys()] }),
+  GetCaller: () => ({ name: "anna", role: world.role ?? "admin", methods: methodsOf(world.role) }),
   CreateToken: () => ({ token: `mk1.${world.asked.CreateToken.length}`, notAfter: timestampNow() }),
   ListTokens: () => ({ tokens: world.tokens }),
   WatchStatus: () => world.status,
@@ -125,23 +147,33 @@ const answersOf = (world, declare) => ({
   ListIncidents: () => (world.incidents ?? []).map((incident) => ({ incident })),
   ListFencings: () => ({ fencings: world.fencings }),
   ListGuests: () => ({ guests: world.guests }),
+  StartJob: ({ spec }) => {
+    const job = { id: (world.jobs ??= []).length + 1, spec, state: 1, phase: 1, startedBy: "anna", started: timestampNow() };
+    world.jobs.push(job);
+    return { job };
+  },
+  ListJobs: () => ({ jobs: world.jobs, runner: "vapp1" }),
+  WatchJob: ({ id }) => {
+    const job = world.jobs?.find((one) => one.id === id);
+    return job ? { job } : failing(5, `there is no job ${id}`);
+  },
   GetDrill: () => ({ report: world.drill }),
   GetDriver: () => ({ agents: Object.keys(world.agents ?? {}), instances: [{}] }),
   Expand: (request) => world.expand?.(request),
   GetAgent: ({ agent }) => ({ agent: { name: agent, ...world.agents?.[agent] } }),
   GetHostLoad: () => ({ load: 0.42, processors: 4, memoryBytes: 16n << 30n, availableMemoryBytes: 10n << 30n }),
   GetPlan: () => world.plan ?? {},
-  ConfirmFenced: ({ force }) => (world.risk && !force ? failure(9, "microkernel.v1.ForcibleRisk", write([[1, world.risk]])) : {}),
+  ConfirmFenced: ({ force }) => (world.risk && !force ? risky(world.risk) : {}),
   InstructResource: () => ({ succeeded: true }),
   TestAlert: ({ node }) => ({ tests: [{ failure: node === "witness" ? "no route to host" : "" }] }),
   Snapshot: () => ({ blob: Buffer.alloc(100) }),
   ReadManifests: ({ text }) => readManifest(text),
   Apply: ({ objects, dryRun, force }) => {
-    const outdated = objects.find((one) => isOutdated(one, world.objects ?? []));
-    if (outdated) return conflict(outdated);
+    const stale = objects.find((one) => isOutdated(one, world.objects ?? []));
+    if (stale) return conflict(stale);
     const problems = world.refuse?.(objects) ?? {};
     if (Object.keys(problems).length > 0) return refusal(problems);
-    if (world.risk && !force) return failure(9, "microkernel.v1.ForcibleRisk", write([[1, world.risk]]));
+    if (world.risk && !force) return risky(world.risk);
     if (!dryRun) declare(objects);
     return { fieldWarnings: world.warn?.(objects) };
   },
@@ -204,6 +236,18 @@ export async function serve(world) {
     publish: (change) => {
       head = change.status;
       send("WatchStatus", WatchStatusResponseSchema, change);
+    },
+    /** As the jobs sidecar does. */
+    advance: (id, change) =>
+      send("WatchJob", WatchJobResponseSchema, {
+        job: Object.assign(
+          world.jobs.find((one) => one.id === id),
+          change,
+        ),
+      }),
+    record: (event) => {
+      world.history.push({ content: { case: "event", value: event } });
+      send("ListEvents", ListEventsResponseSchema, { event });
     },
     /** As a colleague does. */
     declare: (object) => {

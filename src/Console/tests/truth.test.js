@@ -12,7 +12,9 @@ import { serve } from "./scripted.js";
 import { visit } from "./visit.js";
 import { busy, crisis, node, office, resource, status } from "./worlds.js";
 import "./truth/actions.js";
+import "./truth/previews.js";
 import "./truth/reports.js";
+import "./truth/roles.js";
 import "./truth/sessions.js";
 
 /** 74 resources move; payroll, which the plan names last, is left without a node. */

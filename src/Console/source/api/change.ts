@@ -33,12 +33,12 @@ export const supposed = (titles: readonly string[], change: Change): Declared[] 
   titles.flatMap((title) => declared.value?.get(title) ?? []).map((one) => changed(one, change));
 
 /** Reads objects, changes them and declares them, all or none; refused when somebody else changes one at the same time. */
-export async function changeObjects(titles: readonly string[], change: Change): Promise<void> {
+export async function changeObjects(titles: readonly string[], change: Change, previewDigest = ""): Promise<void> {
   const all = new Map((await objects.list({})).objects.map((one) => [titleOf(one), one]));
   // A cluster that has only defaults has no object.
   const defaults = create(ObjectSchema, { metadata: { name: "cluster", revision: createOnly }, spec: { case: "cluster", value: {} } });
   if (!all.has("Cluster/cluster")) all.set("Cluster/cluster", defaults);
   const gone = titles.find((title) => !all.has(title));
   if (gone) throw new Error(`${gone} was deleted meanwhile; nothing was changed.`);
-  await objects.apply({ objects: titles.map((title) => changed(all.get(title)!, change)) });
+  await objects.apply({ objects: titles.map((title) => changed(all.get(title)!, change)), previewDigest });
 }

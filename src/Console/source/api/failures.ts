@@ -1,7 +1,7 @@
 // Why calls failed, in words.
 import { BinaryReader, WireType } from "@bufbuild/protobuf/wire";
 import { Code, ConnectError } from "@connectrpc/connect";
-import { ForcibleRiskSchema } from "../../generated/microkernel/v1/obstacle_pb.js";
+import { CallFailureCode, CallFailureSchema, ForcibleRiskSchema } from "../../generated/microkernel/v1/obstacle_pb.js";
 
 /** Something wrong with a field of an object. */
 export interface FieldProblem {
@@ -31,18 +31,30 @@ export const withoutFlags = (text: string): string =>
 export const isUnreachable = (error: unknown): boolean =>
   error instanceof ConnectError && (error.cause instanceof TypeError || /^HTTP 50[234]$/.test(error.rawMessage));
 
-/** Returns the object that somebody else has changed meanwhile. Other calls are aborted too, such as a fencing that failed. */
-export function conflictOf(error: unknown): string | undefined {
-  const { code, rawMessage } = ConnectError.from(error);
-  return code === Code.Aborted ? /^[A-Z]\w+\/[\w.-]+/.exec(rawMessage)?.[0] : undefined;
-}
+const hasCode = (error: unknown, code: CallFailureCode): boolean =>
+  ConnectError.from(error)
+    .findDetails(CallFailureSchema)
+    .some((detail) => detail.code === code);
+
+/** Whether somebody else has changed an object meanwhile. A core of 0.4.0 sends no code, so its message is shown alone. */
+export const isConflict = (error: unknown): boolean => hasCode(error, CallFailureCode.OBJECT_CHANGED);
+
+/** The console itself has found that a preview is no longer true. */
+export class OutdatedPreview extends Error {}
+
+/** Whether a change was not made because it would now do something else than its preview showed. */
+export const isPreviewOutdated = (error: unknown): boolean =>
+  error instanceof OutdatedPreview || hasCode(error, CallFailureCode.PREVIEW_OUTDATED);
 
 /** Says why a call failed. */
 export function wordsFor(error: unknown): string {
   if (isUnreachable(error)) return "The node does not respond. If you asked for a change, check the status before you try again.";
-  const conflict = conflictOf(error);
-  if (conflict) return `${conflict} was not saved. Somebody else has changed it meanwhile, so review it again.`;
+  if (isPreviewOutdated(error))
+    return "Nothing was done, because the cluster has changed since the preview. Check the new preview, and confirm again.";
   const failure = ConnectError.from(error);
+  if (isConflict(error)) return `${failure.rawMessage}. Somebody else has changed it, so nothing was saved. Review it again.`;
+  const risk = riskOf(error);
+  if (risk) return `The cluster advises against it: ${risk}.`;
   switch (failure.code) {
     case Code.Unavailable:
       return `The cluster cannot do it now: ${failure.rawMessage}. Try again in a moment.`;

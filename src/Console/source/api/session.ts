@@ -3,6 +3,7 @@ import type { DescMethod } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { signal } from "@preact/signals";
 import type { GetCallerResponse } from "../../generated/microkernel/v1/identity_pb.js";
+import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { identity } from "./clients";
 import { pause } from "./connection";
 import { tokenFromProvider, wordsForSignIn } from "./signIn";
@@ -19,10 +20,18 @@ export type Session =
 
 export const session = signal<Session>({ state: "starting" });
 
-/** Whether the caller's role may make a call: what it may not is not offered. */
-export function may(method: DescMethod): boolean {
+const hasRole = (role: string): boolean => session.value.state === "in" && session.value.caller.role === role;
+
+export const isAdmin = (): boolean => hasRole("admin");
+
+/**
+ * Whether the caller's role may make a call: what it may not is not offered.
+ * @param onlyStartsOrStops A resource-operator may call Apply for nothing else.
+ */
+export function may(method: DescMethod, onlyStartsOrStops = false): boolean {
   const now = session.value;
-  return now.state === "in" && now.caller.methods.includes(`${method.parent.typeName}/${method.name}`);
+  const isBeyondRole = method === ObjectService.method.apply && hasRole("resource-operator") && !onlyStartsOrStops;
+  return now.state === "in" && now.caller.methods.includes(`${method.parent.typeName}/${method.name}`) && !isBeyondRole;
 }
 
 /** Finds out who calls: by the browser's certificate, by the answer of an OpenID provider, or by the token of this tab or of another one. */

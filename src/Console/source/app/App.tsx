@@ -6,6 +6,8 @@ import { followIncidents } from "../api/incidents";
 import { followObjects } from "../api/objects";
 import { may, session, signOut } from "../api/session";
 import { denial, followStatus, head, lostSince } from "../api/status";
+import { CommandDialog } from "../commands/CommandDialog";
+import { chosenCommand } from "../commands/commands";
 import { PageHeading } from "../components/Page";
 import { asked } from "../components/question";
 import { QuestionDialog } from "../components/QuestionDialog";
@@ -56,6 +58,7 @@ function Inside() {
     return () => {
       end.abort();
       asked.value = undefined;
+      chosenCommand.value = undefined;
     };
   }, [address]);
   return (
@@ -68,6 +71,7 @@ function Inside() {
       </main>
       <Notice />
       <QuestionDialog />
+      <CommandDialog />
     </div>
   );
 }
@@ -87,7 +91,7 @@ function Page() {
   const page = pages.get(name);
   if (fault) return <Refusal title="This page cannot be shown" text={`It has a fault: ${fault}.`} />;
   if (!page) return <Missing what={`page ${name}`} />;
-  if (page.needs && !may(page.needs)) return <Refusal title="Only for administrators" text="Your role may not use this page." />;
+  if (page.needs && !may(page.needs)) return <Refusal title="Not for your role" text="Your role may not use this page." />;
   return page.show(first, second);
 }
 

@@ -3,6 +3,7 @@ import type { DescMethod } from "@bufbuild/protobuf";
 import type { ComponentChildren } from "preact";
 import { GuestService } from "../../generated/microkernel/v1/guest_pb.js";
 import { IdentityService } from "../../generated/microkernel/v1/identity_pb.js";
+import { JobService } from "../../generated/microkernel/v1/job_pb.js";
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { FormPage } from "../change/FormPage";
 import { ClusterPage } from "../cluster/ClusterPage";
@@ -16,6 +17,8 @@ import { SettingsPage } from "../configuration/SettingsPage";
 import { TokensPage } from "../configuration/TokensPage";
 import { FencingPage } from "../fencing/FencingPage";
 import { HistoryPage } from "../history/HistoryPage";
+import { JobPage } from "../jobs/JobPage";
+import { JobsPage } from "../jobs/JobsPage";
 import { AddNodePage } from "../node/AddNodePage";
 import { NodePage } from "../node/NodePage";
 import { NodesPage } from "../node/NodesPage";
@@ -50,6 +53,7 @@ export const pages: ReadonlyMap<string, PageEntry> = new Map(
     resources: { title: "Resources", icon: icons.ResourcesIcon, show: () => <ResourcesPage /> },
     nodes: { title: "Nodes", icon: icons.NodeIcon, show: () => <NodesPage /> },
     storage: { title: "Storage", icon: icons.StorageIcon, show: () => <StoragePage /> },
+    jobs: { title: "Jobs", icon: icons.JobIcon, needs: JobService.method.listJobs, show: () => <JobsPage /> },
     history: { title: "History", icon: icons.HistoryIcon, keeps: true, show: () => <HistoryPage /> },
     "what-if": { title: "What if", icon: icons.WhatIfIcon, keeps: true, show: () => <WhatIfPage /> },
     drill: { title: "Drill", icon: icons.DrillIcon, show: () => <DrillPage /> },
@@ -65,6 +69,7 @@ export const pages: ReadonlyMap<string, PageEntry> = new Map(
     resource: { show: (name) => <ResourcePage name={name} /> },
     group: { show: (name) => <ResourcePage name={name} /> },
     screen: { needs: GuestService.method.openScreen, show: (name) => <ScreenPage name={name} /> },
+    job: { title: "Job", needs: JobService.method.watchJob, show: (id) => <JobPage id={id} /> },
     runbook: { show: (code) => <RunbookPage code={code} /> },
     "add-node": { title: "Add nodes", needs: IdentityService.method.createToken, show: () => <AddNodePage /> },
     add: { title: "Add a resource", needs: apply, show: (name) => <WizardPage name={name} /> },

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { objects as service } from "../api/clients";
-import { sentenceOf, wordsFor, type FieldProblem } from "../api/failures";
+import { isPreviewOutdated, sentenceOf, wordsFor, type FieldProblem } from "../api/failures";
 import { titleOf, type Declared } from "../api/objects";
 import { told } from "../components/question";
 import { Consequences } from "../plan/Consequences";
@@ -39,7 +39,7 @@ export function Review({
   // Consent holds for one draft only.
   const [accepted, setAccepted] = useState<Check>();
   const force = accepted === check;
-  const { objects, problems, warnings, risk, plan } = check;
+  const { objects, problems, warnings, risk, plan, previewDigest } = check;
   const changes = changesOf(objects);
   const mine = check.overtaken ?? objects;
   // While it is applied, the change that arrives is this one.
@@ -50,12 +50,13 @@ export function Review({
   async function apply() {
     setBusy(true);
     try {
-      await service.apply({ objects: [...objects], force });
+      await service.apply({ objects: [...objects], force, previewDigest });
       told.value = { text: `Applied: ${changes.map(({ title }) => title).join(", ")}.`, failed: false };
       draft.forget();
       done();
     } catch (error) {
       told.value = { text: wordsFor(error), failed: true };
+      if (isPreviewOutdated(error)) check.again?.();
       setBusy(false);
     }
   }

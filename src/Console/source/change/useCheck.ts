@@ -3,7 +3,7 @@ import type { FieldWarning } from "../../generated/microkernel/v1/object_service
 import type { GetPlanResponse } from "../../generated/microkernel/v1/operation_pb.js";
 import { objects as service, operations } from "../api/clients";
 import { pause } from "../api/connection";
-import { conflictOf, fieldProblems, plainPath, riskOf, sentenceOf, withoutFlags, wordsFor, type FieldProblem } from "../api/failures";
+import { fieldProblems, isConflict, plainPath, riskOf, sentenceOf, withoutFlags, wordsFor, type FieldProblem } from "../api/failures";
 import { declared, titleOf, type Declared } from "../api/objects";
 import { useAnswer, type Answer } from "../api/useAnswer";
 import { addressProblems } from "./addresses";
@@ -33,6 +33,10 @@ export interface Check {
   risk?: string;
   /** What would follow. */
   plan: Answer<GetPlanResponse>;
+  /** Of the dry run, for the call that applies the objects. */
+  previewDigest?: string;
+  /** Checks the same draft again. */
+  again?: () => void;
 }
 
 const open: Check = { objects: [], problems: [], warnings: [], plan: {} };
@@ -59,15 +63,21 @@ const problemOf = ({ about, path, message }: FieldWarning): FieldProblem => ({
 });
 
 /** A dry run that is refused for a risk is repeated with force, to learn whether anything else is in the way. */
-async function dryRun(objects: readonly Declared[], call?: { signal: AbortSignal }): Promise<Pick<Check, "warnings" | "risk">> {
-  const ask = async (force: boolean) =>
-    (await service.apply({ objects: [...objects], dryRun: true, force }, call)).fieldWarnings.map(problemOf);
+async function dryRun(
+  objects: readonly Declared[],
+  call?: { signal: AbortSignal },
+): Promise<Pick<Check, "warnings" | "risk" | "previewDigest">> {
+  async function ask(force: boolean): Promise<Pick<Check, "warnings" | "previewDigest">> {
+    const { fieldWarnings, previewDigest } = await service.apply({ objects: [...objects], dryRun: true, force }, call);
+    return { warnings: fieldWarnings.map(problemOf), previewDigest };
+  }
+
   try {
-    return { warnings: await ask(false) };
+    return await ask(false);
   } catch (error) {
     const risk = riskOf(error);
     if (!risk) throw error;
-    return { warnings: await ask(true), risk };
+    return { ...(await ask(true)), risk };
   }
 }
 
@@ -107,7 +117,7 @@ async function check(
       plan,
     };
   } catch (error) {
-    if (conflictOf(error)) return { ...refused([{ about: "", path: "", text: wordsFor(error) }]), overtaken: objects };
+    if (isConflict(error)) return { ...refused([{ about: "", path: "", text: wordsFor(error) }]), overtaken: objects };
     if (fieldProblems(error).length === 0) throw error;
     return refused(fieldProblems(error));
   }
@@ -122,13 +132,15 @@ export function useCheck(key: string, known: Known, draft: (signal: AbortSignal)
   const [old] = useState(readOldWarnings);
   const merges = useRef(0);
   const basis = useMemo(() => merges.current++, [known]);
+  const [round, setRound] = useState(0);
   const last = useRef(open);
-  const { value, failure } = useAnswer(key && `${basis} ${key}`, async (call) => {
+  const { value, failure } = useAnswer(key && `${basis} ${round} ${key}`, async (call) => {
     await pause(pauseMs);
     call.signal.throwIfAborted();
     const { objects, problems = [], lineOf } = await draft(call.signal);
     const losses = problems.length > 0 ? [] : objects.flatMap((one) => unseenLosses(one, known));
-    return check({ objects: objects.map((one) => withRevision(one, known)), problems: [...problems, ...losses], lineOf }, old, call);
+    const based = { objects: objects.map((one) => withRevision(one, known)), problems: [...problems, ...losses], lineOf };
+    return { ...(await check(based, old, call)), again: () => setRound(round + 1) };
   });
   // Problems stay while the next answer is awaited, so that the form does not jump.
   last.current =

@@ -1,10 +1,12 @@
 import { JobService } from "../../generated/microkernel/v1/job_pb.js";
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { PendingKind, type PendingRequest } from "../../generated/microkernel/v1/status_pb.js";
-import { jobs, operations } from "../api/clients";
+import { operations } from "../api/clients";
 import { head, lostSince, nodes } from "../api/status";
+import { to } from "../app/route";
+import { cancelJob } from "../jobs/actions";
 import { Offers } from "../components/Offers";
-import type { Action } from "../components/question";
+import type { Action, Offer } from "../components/question";
 import { count, some } from "../components/words";
 
 const cancel = ({ kind, about }: PendingRequest): Action[] =>
@@ -19,11 +21,10 @@ const cancel = ({ kind, about }: PendingRequest): Action[] =>
         },
       ];
 
-const cancelJob = ({ about }: PendingRequest): Action => ({
-  label: "Cancel",
-  needs: JobService.method.cancelJob,
-  run: async () => `The job has ended. ${(await jobs.cancelJob({ id: Number(about?.name) })).job?.situation ?? ""}`,
-});
+const ofJob = ({ about, undo }: PendingRequest): Offer[] => [
+  { label: "Show the job", needs: JobService.method.watchJob, address: to("job", about?.name ?? "") },
+  ...(undo ? [{ label: "Cancel", needs: JobService.method.cancelJob, run: () => cancelJob(Number(about?.name)) }] : []),
+];
 
 /** What the cluster is doing, and what it was asked for and has not done. */
 export function Activity() {
@@ -46,7 +47,7 @@ export function Activity() {
             {request.message}
             {request.obstacle && <span class="warnings">: {request.obstacle}</span>}
           </p>
-          <Offers offers={request.kind === PendingKind.JOB && request.undo ? [cancelJob(request)] : cancel(request)} />
+          <Offers offers={request.kind === PendingKind.JOB ? ofJob(request) : cancel(request)} />
         </div>
       ))}
     </div>

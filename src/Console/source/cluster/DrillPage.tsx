@@ -2,6 +2,7 @@ import { DrillAssurance, type DrillTakeover, DrillWeight } from "../../generated
 import { DrillService } from "../../generated/microkernel/v1/drill_service_pb.js";
 import { drills, patient } from "../api/clients";
 import { head, isChangeable } from "../api/status";
+import { may } from "../api/session";
 import { useAnswer } from "../api/useAnswer";
 import { Ago } from "../components/Ago";
 import { StateBadge } from "../components/Badge";
@@ -59,7 +60,8 @@ const Standbys = ({ rows, isCurrent }: { rows: DrillTakeover[]; isCurrent: boole
 /** Whether a failover would work now, and what stands in its way. */
 export function DrillPage() {
   const { drill } = head.value!;
-  const last = useAnswer("drill", (call) => drills.getDrill({}, call), `${drill?.time?.seconds} ${drill?.time?.nanos}`);
+  const mayRead = may(DrillService.method.getDrill);
+  const last = useAnswer(mayRead ? "drill" : "", (call) => drills.getDrill({}, call), `${drill?.time?.seconds} ${drill?.time?.nanos}`);
   return (
     <>
       <PageHeading title="Failover drill" offers={isChangeable() && drill ? [runDrill] : []}>
@@ -86,35 +88,39 @@ export function DrillPage() {
                 .map((loss) => [`Without ${loss.node}`, <StateBadge key={loss.node} displayState={aged(ofVerdict(loss))} />])}
             />
           </Panel>
-          <Panel title="Findings">
-            <Answered answer={last}>
-              {({ report }) => (
-                <Table
-                  rows={report?.findings ?? []}
-                  nameOf={({ message, losses }) => `${message} ${losses}`}
-                  empty={report ? "The last drill found nothing." : "There was no drill yet."}
-                  columns={[
-                    { title: "Weight", cell: ({ weight }) => <StateBadge displayState={ofWeight(weight)} /> },
-                    {
-                      title: "Finding",
-                      cell: ({ message, remedy }) => (
-                        <>
-                          {message}
-                          <p class="faint">{remedy}</p>
-                        </>
-                      ),
-                    },
-                    { title: "For the loss of", minor: true, cell: ({ losses }) => losses.join(", ") || "any host" },
-                  ]}
-                />
-              )}
-            </Answered>
-          </Panel>
-          <Panel title="Standbys">
-            <Answered answer={last}>
-              {({ report }) => <Standbys rows={report?.takeovers ?? []} isCurrent={drill.losses.length > 0} />}
-            </Answered>
-          </Panel>
+          {mayRead && (
+            <Panel title="Findings">
+              <Answered answer={last}>
+                {({ report }) => (
+                  <Table
+                    rows={report?.findings ?? []}
+                    nameOf={({ message, losses }) => `${message} ${losses}`}
+                    empty={report ? "The last drill found nothing." : "There was no drill yet."}
+                    columns={[
+                      { title: "Weight", cell: ({ weight }) => <StateBadge displayState={ofWeight(weight)} /> },
+                      {
+                        title: "Finding",
+                        cell: ({ message, remedy }) => (
+                          <>
+                            {message}
+                            <p class="faint">{remedy}</p>
+                          </>
+                        ),
+                      },
+                      { title: "For the loss of", minor: true, cell: ({ losses }) => losses.join(", ") || "any host" },
+                    ]}
+                  />
+                )}
+              </Answered>
+            </Panel>
+          )}
+          {mayRead && (
+            <Panel title="Standbys">
+              <Answered answer={last}>
+                {({ report }) => <Standbys rows={report?.takeovers ?? []} isCurrent={drill.losses.length > 0} />}
+              </Answered>
+            </Panel>
+          )}
         </>
       )}
     </>

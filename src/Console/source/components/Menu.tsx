@@ -1,7 +1,7 @@
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { MoreIcon } from "./icons";
-import { perform, type Offer } from "./question";
+import { asksFirst, isDangerous, perform, type Offer } from "./question";
 
 const gapPixels = 4;
 
@@ -84,11 +84,11 @@ function Items({
           key={offer.label}
           type="button"
           role="menuitem"
-          class={"run" in offer && offer.question?.typed ? "danger" : undefined}
+          class={isDangerous(offer) ? "danger" : undefined}
           onClick={() => choose(offer)}
         >
           {offer.label}
-          {"run" in offer && offer.question && " …"}
+          {asksFirst(offer) && " …"}
         </button>
       ))}
     </div>

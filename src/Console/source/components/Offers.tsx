@@ -1,11 +1,16 @@
 import { useState } from "preact/hooks";
-import { may } from "../api/session";
+import { isAdmin, may } from "../api/session";
 import { lostSince } from "../api/status";
 import { Menu } from "./Menu";
-import { perform, type Action, type Offer } from "./question";
+import { asksFirst, isDangerous, perform, type Action, type Offer, type Opener } from "./question";
+
+function isPermitted(offer: Offer): boolean {
+  if ("run" in offer) return may(offer.needs, offer.onlyStartsOrStops) && (!offer.isForAdmins || isAdmin());
+  return !offer.needs || may(offer.needs);
+}
 
 /** Returns those that the caller's role may use; none while no node answers. */
-export const usable = (offers: readonly Offer[]) => (lostSince.value ? [] : offers.filter(({ needs }) => !needs || may(needs)));
+export const usable = (offers: readonly Offer[]) => (lostSince.value ? [] : offers.filter(isPermitted));
 
 /** Buttons for the first offers, and a menu for the rest. */
 export function Offers({ offers, buttonsMax = 4 }: { offers: readonly Offer[]; buttonsMax?: number }) {
@@ -28,20 +33,20 @@ export function Offers({ offers, buttonsMax = 4 }: { offers: readonly Offer[]; b
   );
 }
 
-function ActionButton({ action }: { action: Action }) {
+function ActionButton({ action }: { action: Action | Opener }) {
   const [busy, setBusy] = useState(false);
 
   async function act() {
     // A button that is disabled would not get the keyboard back from its dialog.
-    setBusy(!action.question);
+    setBusy(!asksFirst(action));
     await perform(action);
     setBusy(false);
   }
 
   return (
-    <button type="button" class={action.question?.typed ? "danger" : undefined} disabled={busy} onClick={act}>
+    <button type="button" class={isDangerous(action) ? "danger" : undefined} disabled={busy} onClick={act}>
       {action.label}
-      {action.question || busy ? " …" : ""}
+      {asksFirst(action) || busy ? " …" : ""}
     </button>
   );
 }

@@ -13,6 +13,7 @@ export {
   Layers as GroupIcon,
   LayoutDashboard as OverviewIcon,
   Link as ConstraintIcon,
+  ListChecks as JobIcon,
   Lock as SecretIcon,
   Menu as MenuIcon,
   Network as RingIcon,

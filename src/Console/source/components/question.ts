@@ -2,17 +2,40 @@
 import type { DescMethod } from "@bufbuild/protobuf";
 import { signal } from "@preact/signals";
 import { wordsFor } from "../api/failures";
-import type { Summarize, Supposition } from "../plan/summary";
+import type { Supposition } from "../plan/summary";
+import type { Input, Values } from "./Inputs";
 
 /** Something that a button does. */
 export interface Action {
   label: string;
   /** The call that it makes: only those who may make it see the button. */
   needs: DescMethod;
+  /** Whether only an administrator may make the call in this way. */
+  isForAdmins?: boolean;
+  /** Whether it changes nothing but `targetRole`. */
+  onlyStartsOrStops?: boolean;
   /** Asked first; without it a click is enough. */
   question?: Question;
   /** Does it, with what was chosen or entered, and says so in a sentence. */
-  run: (answer: string, force?: boolean) => Promise<string>;
+  run: (answer: string, confirmed: Confirmation) => Promise<string>;
+}
+
+/** What somebody has agreed to. */
+export interface Confirmation {
+  force: boolean;
+  /** Of the question's inputs, without blanks at their ends. */
+  values: Values;
+  /** For the call that makes the change: the cluster refuses it if the preview is no longer true. */
+  previewDigest: string;
+  /** What was previewed; unset if the preview failed. */
+  supposed?: Supposition;
+}
+
+/** A button that opens a dialog of its own. */
+export interface Opener {
+  label: string;
+  needs: DescMethod;
+  open: () => void;
 }
 
 /** A page where something is done. */
@@ -23,7 +46,12 @@ export interface Link {
   address: string;
 }
 
-export type Offer = Action | Link;
+export type Offer = Action | Link | Opener;
+
+/** Whether a dialog comes before anything is done. */
+export const asksFirst = (offer: Offer): boolean => "open" in offer || ("run" in offer && offer.question !== undefined);
+
+export const isDangerous = (offer: Offer): boolean => "run" in offer && Boolean(offer.question?.typed);
 
 export interface Question {
   title: string;
@@ -39,10 +67,16 @@ export interface Question {
   choice?: { label: string; options: readonly { value: string; label: string }[] };
   /** Something to enter. */
   entry?: { label: string; placeholder: string };
+  /** Fields to fill in, which the preview does not depend on. */
+  inputs?: readonly Input[];
   /** Asks the cluster what it would do. */
-  suppose?: (answer: string) => Supposition;
-  /** Puts the answer into words, where the plan is not just what would happen. */
-  summarize?: Summarize;
+  suppose?: (answer: string) => Supposition | Promise<Supposition>;
+  /** More paragraphs, which only the supposition gives. */
+  explain?: (supposed: Supposition) => readonly string[];
+  /** How many calls make the change that is previewed. Default: 1. */
+  callCount?: (answer: string) => number;
+  /** Whether it may be confirmed before its preview has come. */
+  isUrgent?: boolean;
   /** A name to type, for what cannot be taken back. */
   typed?: string;
   /** Consent to a risk for which the cluster has refused; with it, the action is run again with `force`. */
@@ -56,12 +90,13 @@ export const asked = signal<Action>();
 export const told = signal<{ text: string; failed: boolean }>();
 
 /** Asks its question, or does it. */
-export async function perform(action: Action): Promise<void> {
+export async function perform(action: Action | Opener): Promise<void> {
+  if ("open" in action) return action.open();
   if (action.question) {
     asked.value = action;
     return;
   }
-  told.value = await action.run("").then(
+  told.value = await action.run("", { force: false, values: {}, previewDigest: "" }).then(
     (text) => ({ text, failed: false }),
     (error) => ({ text: wordsFor(error), failed: true }),
   );

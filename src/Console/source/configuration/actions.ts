@@ -33,8 +33,8 @@ export const changing = (
   label,
   needs,
   question: { title, text, suppose: () => ({ objects: supposed(titles, change), ...goal }) },
-  run: async () => {
-    await changeObjects(titles, change);
+  run: async (_, { previewDigest }) => {
+    await changeObjects(titles, change, previewDigest);
     return done;
   },
 });

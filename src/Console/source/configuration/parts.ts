@@ -1,5 +1,5 @@
 // Resources that are parts of something larger, which would be left broken without them.
-import { allOf, declared, kindOf, nameOf, type Declared } from "../api/objects";
+import { allOf, kindOf, nameOf, type Declared } from "../api/objects";
 import { resources } from "../api/status";
 import { listOf } from "../storage/kinds";
 
@@ -9,14 +9,17 @@ function storageOf({ agent, parameters }: { agent: string; parameters: Record<st
   return names.flatMap((name) => listOf(parameters[name] ?? ""));
 }
 
+/** Returns the database that a resource is a part of. */
+export const databaseOf = (object: Declared): string | undefined =>
+  kindOf(object) === "Resource" ? resources.value.find(({ name }) => name === nameOf(object))?.database?.name : undefined;
+
 /** Says why objects cannot be deleted by themselves, and what to do instead; empty if they can. */
 export function reasonsToKeep(gone: readonly Declared[]): string[] {
   const names = gone.filter((one) => kindOf(one) === "Resource").map(nameOf);
-  const databases = new Set(resources.value.filter(({ name }) => names.includes(name)).flatMap(({ database }) => database?.name ?? []));
+  const databases = new Set(gone.flatMap((one) => databaseOf(one) ?? []));
   return [
     ...[...databases].map(
-      (name) =>
-        `The database ${name} consists of several resources, which must stop in the right order. To delete it, run 'mkctl postgres delete ${name}'.`,
+      (name) => `The database ${name} consists of several resources, which must stop in the right order. Delete it by itself.`,
     ),
     ...allOf("resource")
       .filter(({ name }) => !names.includes(name))
@@ -27,9 +30,3 @@ export function reasonsToKeep(gone: readonly Declared[]): string[] {
       ),
   ];
 }
-
-/** Returns the volumes that stay declared when their guests are deleted. */
-export const volumesLeftBy = (gone: readonly Declared[]): string[] =>
-  gone
-    .flatMap(({ spec }) => (spec.case === "resource" && spec.value.agent === "libvirt:domain" ? storageOf(spec.value) : []))
-    .filter((name) => declared.value?.has(`Resource/${name}`) && !gone.some((one) => nameOf(one) === name));

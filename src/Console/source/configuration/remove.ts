@@ -1,14 +1,16 @@
 // Deleting objects, with those that could not stay without them.
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { changed, setting } from "../api/change";
-import { objects as service } from "../api/clients";
+import { objects as service, recipeBook } from "../api/clients";
 import { allOf, declared, kindOf, nameOf, referenceOf, titleOf, type Declared } from "../api/objects";
 import { go, route } from "../app/route";
+import { jobAction } from "../jobs/actions";
+import type { Supposition } from "../plan/summary";
 import { wordsOf } from "../manifest/help";
 import type { Action } from "../components/question";
 import { some } from "../components/words";
 import { constraintsOf } from "../resource/constraints";
-import { reasonsToKeep, volumesLeftBy } from "./parts";
+import { databaseOf, reasonsToKeep } from "./parts";
 
 const meanings: Record<string, string> = {
   Resource: "A resource is stopped first. Its data is not touched.",
@@ -48,15 +50,59 @@ function fencingDangers(gone: readonly Declared[]): string[] {
     : [];
 }
 
+const deleteDatabase = (database: string): Action =>
+  jobAction(
+    "deleteDatabase",
+    "Delete",
+    {
+      title: `Delete the database ${database}?`,
+      text: [
+        "A job stops all its members, and then deletes all its resources, constraints, secrets and keys.",
+        `Its data is kept on the hosts, in /var/lib/postgresql/patroni/${database}.`,
+      ],
+      typed: database,
+    },
+    () => ({ database }),
+  );
+
+type Reference = { kind?: string; name?: string };
+
+const keyOf = ({ kind, name }: Reference): string => `${kind}/${name}`;
+
+const isGuest = ({ spec }: Declared): boolean => spec.case === "resource" && spec.value.agent === "libvirt:domain";
+
+/** Asks the cluster what goes with a guest. */
+async function partsOfGuest(guest: Declared): Promise<Reference[]> {
+  const { deleted, mistakes } = await recipeBook.expand({ recipe: { case: "deletedGuest", value: nameOf(guest) } });
+  if (mistakes.length > 0) throw new Error(mistakes.flatMap(({ message, details }) => [message, ...details]).join(". "));
+  return deleted.map(({ kind, name }) => ({ kind, name }));
+}
+
 /** Deletes objects, named as "Resource/web", all or none. */
 export function remove(titles: readonly string[]): Action {
   const chosen = titles.flatMap((title) => declared.value?.get(title) ?? []);
+  const [database, ...others] = new Set(chosen.map(databaseOf));
+  return database && others.length === 0 ? deleteDatabase(database) : removeObjects(chosen);
+}
+
+function removeObjects(chosen: readonly Declared[]): Action {
   const { gone, shrunk } = extentOf(chosen);
-  const deleted = gone.map(referenceOf);
+  const guests = chosen.filter(isGuest);
+
+  async function suppose(): Promise<Supposition> {
+    const all = [...gone.map(referenceOf), ...(await Promise.all(guests.map(partsOfGuest))).flat()];
+    return { objects: shrunk, deleted: [...new Map(all.map((one) => [keyOf(one), one])).values()] };
+  }
+
+  function explain({ deleted = [] }: Supposition): string[] {
+    const others = deleted.filter((one) => !chosen.map(titleOf).includes(keyOf(one)));
+    const words = others.map(({ kind = "", name }) => `${wordsOf(kind).toLowerCase()} ${name}`);
+    return words.length > 0 ? [`Deleted with it: ${words.join(", ")}.`] : [];
+  }
+
   const names = chosen.map(nameOf);
   const kinds = [...new Set(chosen.map(kindOf))];
-  const others = gone.filter((one) => !titles.includes(titleOf(one))).map((one) => `${wordsOf(kindOf(one)).toLowerCase()} ${nameOf(one)}`);
-  const [reasons, volumes] = [reasonsToKeep(gone), volumesLeftBy(gone)];
+  const reasons = reasonsToKeep(gone);
   const refusal = { title: `${some(names, "object")} cannot be deleted here`, text: reasons, isRefused: true };
   return {
     label: "Delete",
@@ -69,17 +115,21 @@ export function remove(titles: readonly string[]): Action {
             text: [
               ...(names.length > 3 ? [`These are: ${names.join(", ")}.`] : []),
               ...kinds.flatMap((kind) => meanings[kind] ?? []),
-              ...(others.length > 0 ? [`Deleted with it: ${others.join(", ")}.`] : []),
-              ...(volumes.length > 0 ? [`These volumes stay, as resources of their own: ${volumes.join(", ")}.`] : []),
+              ...(guests.length > 0
+                ? ["A guest's volumes are deleted with it. Their data is kept until you destroy it on the Storage page."]
+                : []),
             ],
             dangers: fencingDangers(gone),
-            suppose: () => ({ objects: shrunk, deleted }),
+            suppose,
+            explain,
             ...(kinds.some((kind) => typedKinds.includes(kind)) && { typed: names.length === 1 ? names[0]! : `delete ${names.length}` }),
           },
-    run: async () => {
-      await (shrunk.length > 0 ? service.apply({ objects: shrunk, prune: deleted }) : service.delete({ objects: deleted }));
+    run: async (_, { previewDigest, supposed }) => {
+      const { deleted = [] } = supposed ?? (await suppose());
+      if (shrunk.length > 0) await service.apply({ objects: shrunk, prune: deleted, previewDigest });
+      else await service.delete({ objects: deleted, previewDigest });
       const [page = "", name = ""] = route.value;
-      if (["resource", "group"].includes(page) && deleted.some((one) => one.name === name && one.kind.toLowerCase() === page))
+      if (["resource", "group"].includes(page) && deleted.some((one) => one.name === name && one.kind?.toLowerCase() === page))
         go("resources");
       return `Deleted: ${some(names, "object")}.`;
     },

@@ -1,8 +1,9 @@
 import { timestampDate } from "@bufbuild/protobuf/wkt";
-import type { FencingRecord } from "../../generated/microkernel/v1/fencing_service_pb.js";
+import { FencingService, type FencingRecord } from "../../generated/microkernel/v1/fencing_service_pb.js";
 import { fencings } from "../api/clients";
 import { allOf, declared } from "../api/objects";
 import { head, nodes } from "../api/status";
+import { may } from "../api/session";
 import { useAnswer } from "../api/useAnswer";
 import { to } from "../app/route";
 import { create } from "../configuration/actions";
@@ -22,8 +23,9 @@ export function FencingPage() {
   const nodesOf = (name: string) => [
     ...new Set(levels.filter(({ spec }) => spec.devices.some(({ device }) => device === name)).map(({ spec }) => spec.node)),
   ];
+  const mayRead = may(FencingService.method.listFencings);
   const past = useAnswer(
-    "fencings",
+    mayRead ? "fencings" : "",
     (call) => fencings.listFencings({}, call),
     nodes.value.map(({ state, fencing }) => `${state} ${fencing}`).join(),
   );
@@ -61,9 +63,11 @@ export function FencingPage() {
           ]}
         />
       </Panel>
-      <Panel title="What was fenced">
-        <Answered answer={past}>{(answer) => <Past records={answer.fencings} />}</Answered>
-      </Panel>
+      {mayRead && (
+        <Panel title="What was fenced">
+          <Answered answer={past}>{(answer) => <Past records={answer.fencings} />}</Answered>
+        </Panel>
+      )}
     </>
   );
 }

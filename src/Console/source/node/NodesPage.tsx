@@ -7,6 +7,7 @@ import { StateBadge } from "../components/Badge";
 import { Notes, PageHeading, Panel } from "../components/Page";
 import { ofNode } from "../components/displayState";
 import { Table, type Column } from "../components/Table";
+import { hostJobs } from "../jobs/hostJobs";
 import { nodeOffers, runsOn } from "./actions";
 import { Load } from "./Load";
 import { remarks } from "./remarks";
@@ -31,7 +32,9 @@ export const NodesPage = () => (
   <>
     <PageHeading
       title="Nodes"
-      offers={isChangeable() ? [{ label: "Add nodes", needs: IdentityService.method.createToken, address: to("add-node") }] : []}
+      offers={
+        isChangeable() ? [{ label: "Add nodes", needs: IdentityService.method.createToken, address: to("add-node") }, ...hostJobs()] : []
+      }
     />
     <Panel title="All nodes" look="bare">
       <Table rows={nodes.value} nameOf={({ name }) => name} columns={columns} offers={nodeOffers} empty="There are none." />

@@ -10,6 +10,7 @@ import { go, to } from "../app/route";
 import { changing, edit, label } from "../configuration/actions";
 import type { Action, Offer } from "../components/question";
 import { some } from "../components/words";
+import { patch } from "../jobs/hostJobs";
 
 const calls = OperationService.method;
 
@@ -39,9 +40,11 @@ export const fence = (node: string): Action => ({
     stops: runsOn(node),
     suppose: () => ({ lostNodes: [node], checked: { case: "checkedFence", value: fencing(node) } }),
     typed: node,
+    // A fencing must not wait for a leader that is slow.
+    isUrgent: true,
   },
-  run: async () => {
-    const { device } = await operations.fence(fencing(node), patient);
+  run: async (_, { previewDigest }) => {
+    const { device } = await operations.fence({ ...fencing(node), previewDigest }, patient);
     return `${node} is fenced: ${device} verified that it is off.`;
   },
 });
@@ -59,7 +62,7 @@ export const confirmOff = (node: string): Action => ({
     typed: node,
     overrule: `The device is wrong: I have seen that ${node} has no power`,
   },
-  run: async (_, force = false) => {
+  run: async (_, { force }) => {
     await operations.confirmFenced({ node, force }, patient);
     return `${node} is recorded as off; its resources can now start elsewhere.`;
   },
@@ -84,9 +87,10 @@ export const standby = (names: readonly string[]): Action => ({
     title: `Put ${some(names, "node")} into standby?`,
     text: ["A node in standby runs no resources, but keeps voting."],
     suppose: () => ({ standbyNodes: [...names] }),
+    callCount: () => names.length,
   },
-  run: async () => {
-    for (const node of names) await operations.setStandby({ node, standby: true });
+  run: async (_, { previewDigest }) => {
+    for (const node of names) await operations.setStandby({ node, standby: true, previewDigest });
     return `Going into standby: ${some(names, "node")}.`;
   },
 });
@@ -95,9 +99,14 @@ export const standby = (names: readonly string[]): Action => ({
 export const unstandby = (names: readonly string[]): Action => ({
   label: "End standby",
   needs: calls.setStandby,
-  question: { title: `Let ${some(names, "node")} run resources again?`, text: [], suppose: () => ({ activeNodes: [...names] }) },
-  run: async () => {
-    for (const node of names) await operations.setStandby({ node, standby: false });
+  question: {
+    title: `Let ${some(names, "node")} run resources again?`,
+    text: [],
+    suppose: () => ({ activeNodes: [...names] }),
+    callCount: () => names.length,
+  },
+  run: async (_, { previewDigest }) => {
+    for (const node of names) await operations.setStandby({ node, standby: false, previewDigest });
     return `${some(names, "node")} may run resources again.`;
   },
 });
@@ -113,8 +122,8 @@ const leave = (node: string): Action => ({
     ],
     suppose: () => ({ checked: { case: "checkedLeave", value: leaving(node) } }),
   },
-  run: async () => {
-    await operations.setLeave(leaving(node));
+  run: async (_, { previewDigest }) => {
+    await operations.setLeave({ ...leaving(node), previewDigest });
     return `${node} leaves; it may be switched off once it is out of service.`;
   },
 });
@@ -161,8 +170,8 @@ export function removeNode(node: string): Action {
       suppose: () => ({ standbyNodes: [node], checked: { case: "checkedRemoval", value: removal(node) } }),
       typed: node,
     },
-    run: async () => {
-      await identity.removeNode(removal(node), patient);
+    run: async (_, { previewDigest }) => {
+      await identity.removeNode({ ...removal(node), previewDigest }, patient);
       go("nodes");
       return `${node} is no longer part of the cluster.`;
     },
@@ -205,6 +214,7 @@ export function nodeOffers(all: readonly NodeStatus[]): Offer[] {
       (name) => ({ label: "What if it were lost?", address: to("what-if", "lost", name) }),
     ),
     ...ofOnly((node) => !node.witness && isPresent(node), leave),
+    ...of(isPresent, patch),
     label(titlesOf(all.map(({ name }) => name))),
     ...ofOnly(({ state }) => state !== NodeState.UNCLEAN, removeNode),
   ];

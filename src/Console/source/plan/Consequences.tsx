@@ -4,21 +4,15 @@ import { resources } from "../api/status";
 import type { Answer } from "../api/useAnswer";
 import { Fold } from "../components/Page";
 import { count } from "../components/words";
-import { summaryOf, type Summarize } from "./summary";
+import { summaryOf } from "./summary";
 
 const unfoldedMax = 8;
 
 /** What the cluster would do: every loss first, then all the rest. */
-export function Consequences({
-  plan: { value, failure },
-  summarize = summaryOf,
-}: {
-  plan: Answer<GetPlanResponse>;
-  summarize?: Summarize;
-}) {
+export function Consequences({ plan: { value, failure } }: { plan: Answer<GetPlanResponse> }) {
   if (failure) return <p class="banner bad">The consequences are not known. {failure}</p>;
   if (!value) return <p class="faint">Asking the cluster what would happen …</p>;
-  const { obstacles, losses, steps, remarks } = summarize(value, resources.value);
+  const { obstacles, losses, steps, remarks } = summaryOf(value, resources.value);
   return (
     <>
       <Obstacles obstacles={obstacles} />

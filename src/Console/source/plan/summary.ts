@@ -18,8 +18,6 @@ export interface Summary {
   remarks: string[];
 }
 
-export type Summarize = (plan: GetPlanResponse, now: readonly ResourceStatus[]) => Summary;
-
 /** Returns the resource that an instance, as "web:1", is of. */
 export const resourceOf = (instance: string) => instance.split(":")[0]!;
 
@@ -50,20 +48,20 @@ export function summaryOf({ actions, notices, obstacles, assessment }: GetPlanRe
   };
 }
 
+function placeWords(stops: readonly string[], starts: readonly string[]): string {
+  const isRestart = stops.length > 0 && stops.toSorted().join() === starts.toSorted().join();
+  if (isRestart) return `restarts on ${stops.join(", ")}`;
+  if (stops.length === 1 && starts.length === 1) return `moves from ${stops[0]} to ${starts[0]}`;
+  return [stops.length > 0 && `stops on ${stops.join(", ")}`, starts.length > 0 && `starts on ${starts.join(", ")}`]
+    .filter(Boolean)
+    .join(" and ");
+}
+
 function resourceWords(actions: readonly PlannedAction[]): string {
   const on = (operation: string) => actions.filter((action) => action.operation === operation).map((action) => action.node);
-  const [stops, starts] = [on("stop"), on("start")];
   const live = actions.find((action) => action.operation === "migrate_to");
   const words = [
-    live
-      ? `moves live from ${live.node} to ${live.peer}`
-      : stops.length === 1 && starts.length === 1
-        ? stops[0] === starts[0]
-          ? `restarts on ${stops[0]}`
-          : `moves from ${stops[0]} to ${starts[0]}`
-        : [stops.length > 0 && `stops on ${stops.join(", ")}`, starts.length > 0 && `starts on ${starts.join(", ")}`]
-            .filter(Boolean)
-            .join(" and "),
+    live ? `moves live from ${live.node} to ${live.peer}` : placeWords(on("stop"), on("start")),
     on("demote").length > 0 && `is demoted on ${on("demote").join(", ")}`,
     on("promote").length > 0 && `is promoted on ${on("promote").join(", ")}`,
   ];

@@ -26,7 +26,7 @@ const recover = (here: string, other: string): Action => ({
     typed: other,
     overrule: `The device is wrong: I have seen that ${other} has no power`,
   },
-  run: async (_, force = false) => {
+  run: async (_, { force }) => {
     const { offNode } = await operations.recover({ force }, patient);
     return `${here} continues without ${offNode}.`;
   },

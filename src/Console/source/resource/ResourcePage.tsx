@@ -3,6 +3,7 @@ import { declared } from "../api/objects";
 import { head } from "../api/status";
 import { Missing } from "../app/Missing";
 import { to } from "../app/route";
+import { useCommandOffers } from "../commands/Commands";
 import { ConstraintTable, newConstraints } from "../configuration/ConstraintsPage";
 import { SpecFacts } from "../configuration/SpecFacts";
 import { EventList } from "../history/EventList";
@@ -10,6 +11,7 @@ import { historyOf } from "../history/filter";
 import { NodeLinks } from "../node/NodeLinks";
 import { Ago } from "../components/Ago";
 import { StateBadge } from "../components/Badge";
+import { Offers } from "../components/Offers";
 import { Notes, PageHeading, Panel, Reading } from "../components/Page";
 import { ofInstance, ofResource } from "../components/displayState";
 import { resourceOffers } from "./actions";
@@ -25,6 +27,7 @@ export function ResourcePage({ name }: { name: string }) {
   const whole = wholeOf(name);
   const { kind, members } = whole;
   const [first] = members;
+  const commands = useCommandOffers(kind === "resource" ? first : undefined);
   if (!first) return declared.value ? <Missing what={`resource or group ${name}`} /> : <Reading />;
   const object = declared.value?.get(titleOfWhole(whole));
   const group = kind === "resource" ? first.group : "";
@@ -49,6 +52,11 @@ export function ResourcePage({ name }: { name: string }) {
               <State key={one.name} resource={one} named={kind === "group"} />
             ))}
           </Panel>
+          {commands.length > 0 && (
+            <Panel title="Commands of its agent">
+              <Offers offers={commands} />
+            </Panel>
+          )}
           <Failures resources={members} />
           {head.value?.quorate && (
             <Why

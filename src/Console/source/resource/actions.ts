@@ -3,7 +3,7 @@ import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import { TargetRole } from "../../generated/microkernel/v1/resource_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
-import { setting, supposed } from "../api/change";
+import { setting } from "../api/change";
 import { objects, operations } from "../api/clients";
 import { specOf } from "../api/objects";
 import { isChangeable, isOnline, nodes } from "../api/status";
@@ -12,9 +12,9 @@ import { changing, edit, label, stopping } from "../configuration/actions";
 import { remove } from "../configuration/remove";
 import type { Action, Offer } from "../components/question";
 import { count, some } from "../components/words";
-import { restartSummary } from "../plan/restart";
 import { ban, bansOf, unban } from "./bans";
-import { isDatabase } from "./database";
+import { awaitMoves } from "./moveOutcome";
+import { restart, restartFromPart } from "./restart";
 import { placesOf, promotedOn, specOfWhole, titleOfWhole, type Whole } from "./whole";
 
 const calls = OperationService.method;
@@ -32,6 +32,8 @@ export const cleanUp = (names: readonly string[]): Action => ({
     return `${count(forgotten, "failure")} of ${some(names, "resource")} cleared; the cluster checks again.`;
   },
 });
+
+const forTeams = (action: Action): Action => ({ ...action, onlyStartsOrStops: true });
 
 const stop = (wholes: readonly Whole[]) =>
   changing(
@@ -70,29 +72,6 @@ function start(wholes: readonly Whole[]): Action {
   });
 }
 
-const restart = (wholes: readonly Whole[]): Action => ({
-  label: "Restart",
-  needs: calls.restart,
-  question: {
-    title: `Restart ${named(wholes)}?`,
-    text: [
-      "Resources that depend on it are stopped first, and started again afterwards.",
-      ...membersOf(wholes)
-        .filter(isDatabase)
-        .map(({ name }) => `All members of ${name} stop at once. To restart them in turn, run 'mkctl restart ${name}'.`),
-    ],
-    suppose: () => ({
-      objects: supposed(wholes.map(titleOfWhole), setting({ targetRole: TargetRole.STOPPED })),
-      checked: { case: "checkedRestart", value: { resources: namesOf(wholes) } },
-    }),
-    summarize: restartSummary(membersOf(wholes).map(({ name }) => name)),
-  },
-  run: async () => {
-    await operations.restart({ resources: namesOf(wholes) });
-    return `Restarting ${named(wholes)}.`;
-  },
-});
-
 /** Moves what runs on one node; of a clone it moves the promoted role. */
 export function move(wholes: readonly Whole[]): Action {
   const isRole = membersOf(wholes).every(({ cloned }) => cloned);
@@ -113,9 +92,11 @@ export function move(wholes: readonly Whole[]): Action {
         options: [...others.map(({ name }) => ({ value: name, label: name })), { value: "", label: "the best other node" }],
       },
       suppose: (node) => ({ moves: moves(node) }),
+      callCount: (node) => moves(node).length,
     },
-    run: async (node) => {
-      for (const request of moves(node)) await operations.move(request);
+    run: async (node, { previewDigest }) => {
+      awaitMoves(moves(node).map(({ resource }) => resource));
+      for (const request of moves(node)) await operations.move({ ...request, previewDigest });
       return `Moving ${named(wholes)} ${node ? `to ${node}` : `away from ${here}`}.`;
     },
   };
@@ -178,10 +159,17 @@ export function resourceOffers(chosen: readonly Whole[]): Offer[] {
   const mayGroup = all.length > 0 && all.every((whole) => whole.kind === "resource" && !isMember(whole));
   return [
     ...(failed.length > 0 ? [cleanUp(failed)] : []),
-    ...of(({ members }) => members.some(({ disabled }) => disabled), start),
-    ...of(({ members }) => members.some(({ disabled }) => !disabled), stop),
+    ...of(
+      ({ members }) => members.some(({ disabled }) => disabled),
+      (wholes) => forTeams(start(wholes)),
+    ),
+    ...of(
+      ({ members }) => members.some(({ disabled }) => !disabled),
+      (wholes) => forTeams(stop(wholes)),
+    ),
     ...of((whole) => runs(whole) && !isMember(whole) && (!whole.members[0]?.cloned || promotedOn(whole).length > 0), move),
     ...(only ? [edit(titleOfWhole(only))] : []),
+    ...(only ? restartFromPart(only) : []),
     ...of(runs, restart),
     ...of(() => true, ban),
     ...of(({ name }) => bansOf([name]).length > 0, unban),

@@ -33,8 +33,8 @@ export function ban(wholes: readonly Whole[]): Action {
       choice: { label: "Node", options: hosts.map((name) => ({ value: name, label: name })) },
       suppose: (node) => ({ objects: bans(node), ...stopping(names, node) }),
     },
-    run: async (node) => {
-      await objects.apply({ objects: bans(node) });
+    run: async (node, { previewDigest }) => {
+      await objects.apply({ objects: bans(node), previewDigest });
       return `Banned from ${node}: ${some(names, "resource")}.`;
     },
   };
@@ -49,8 +49,8 @@ export function unban(wholes: readonly Whole[]): Action {
     label: "Lift bans",
     needs: ObjectService.method.delete,
     question: { title: `Let ${some(names, "resource")} run on ${places} again?`, text: [], suppose: () => ({ deleted }) },
-    run: async () => {
-      await objects.delete({ objects: deleted });
+    run: async (_, { previewDigest }) => {
+      await objects.delete({ objects: deleted, previewDigest });
       return `No longer banned from ${places}: ${some(names, "resource")}.`;
     },
   };

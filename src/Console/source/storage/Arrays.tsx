@@ -1,13 +1,8 @@
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
-import { specOf } from "../api/objects";
 import { head } from "../api/status";
+import { arrayJobs } from "../jobs/storageJobs";
 import { ByNode } from "./ByNode";
-import { parameterAt } from "./kinds";
-
-const legsOf = ({ name }: ResourceStatus) =>
-  Object.keys(specOf("resource", name)?.parameters ?? {})
-    .flatMap((key) => /^on\.(.+)\.leg$/.exec(key)?.slice(1) ?? [])
-    .sort();
+import { legsOf, parameterAt } from "./kinds";
 
 const problemsOf = ({ name }: ResourceStatus) =>
   (head.value?.problems ?? []).filter(({ code, about }) => code === "MK-ARRAY-DEGRADED" && about?.name === name);
@@ -17,6 +12,7 @@ export const Arrays = ({ arrays }: { arrays: readonly ResourceStatus[] }) => (
   <ByNode
     title="Array"
     resources={arrays}
+    offers={arrayJobs}
     what={(array) => (
       <>
         <code>{parameterAt(array, "", "device")}</code>, RAID {parameterAt(array, "", "level")} of {legsOf(array).join(", ")}

@@ -1,6 +1,8 @@
 import type { ComponentChildren } from "preact";
 import type { InstanceStatus, ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { to } from "../app/route";
+import { Commands } from "../commands/Commands";
+import type { Offer } from "../components/question";
 import { StateBadge } from "../components/Badge";
 import { ofInstance } from "../components/displayState";
 
@@ -10,12 +12,15 @@ export const ByNode = ({
   resources,
   what,
   more,
+  offers,
 }: {
   title: string;
   resources: readonly ResourceStatus[];
   what: (resource: ResourceStatus) => ComponentChildren;
   /** What is known beside the state. */
   more?: (resource: ResourceStatus, instance: InstanceStatus) => ComponentChildren;
+  /** What can be done besides the commands of its agent. */
+  offers?: (resource: ResourceStatus) => readonly Offer[];
 }) => (
   <table class="even">
     <thead>
@@ -31,7 +36,10 @@ export const ByNode = ({
           <th scope="row">
             <a href={to("resource", resource.name)}>{resource.name}</a>
           </th>
-          <td>{what(resource)}</td>
+          <td>
+            {what(resource)}
+            <Commands resource={resource} others={offers?.(resource)} />
+          </td>
           <td>
             {resource.instances.length === 0 && "no node"}
             <ul class="list">

@@ -1,13 +1,15 @@
 import type { InstanceStatus, Problem, ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { allOf } from "../api/objects";
-import { head } from "../api/status";
+import { isChangeable } from "../api/status";
 import { to } from "../app/route";
 import { StateBadge } from "../components/Badge";
 import { Offers } from "../components/Offers";
 import { ofInstance, ofResource } from "../components/displayState";
+import { Commands } from "../commands/Commands";
+import { destroyVolume } from "../jobs/storageJobs";
 import { problemsOf } from "../problems/problems";
 import { pageOf } from "../resource/whole";
-import { care, keep } from "./diskActions";
+import { keep } from "./diskActions";
 
 /** Replicated disks: each copy with how good it is, and what is wrong. */
 export const Disks = ({ disks }: { disks: readonly ResourceStatus[] }) => (
@@ -40,7 +42,7 @@ function Disk({ disk }: { disk: ResourceStatus }) {
           {message}
         </p>
       ))}
-      {!isSplit && head.value?.quorate && disk.agent.startsWith("drbd:") && <Offers offers={care(disk)} />}
+      {!isSplit && isChangeable() && <Commands resource={disk} others={disk.agent === "drbd:volume" ? [destroyVolume(disk.name)] : []} />}
     </article>
   );
 }

@@ -5,8 +5,9 @@ import { guests as service } from "../api/clients";
 import { specOf } from "../api/objects";
 import { may } from "../api/session";
 import { head, nodes } from "../api/status";
-import { useAnswer } from "../api/useAnswer";
+import { usePolled } from "../api/usePolled";
 import { to } from "../app/route";
+import { useCommandOffers } from "../commands/Commands";
 import { NodeLinks } from "../node/NodeLinks";
 import { Ago } from "../components/Ago";
 import { StateBadge } from "../components/Badge";
@@ -14,17 +15,13 @@ import { Offers } from "../components/Offers";
 import { ofResource } from "../components/displayState";
 import { move } from "../resource/actions";
 import { alone } from "../resource/whole";
+import { Backups } from "./Backups";
 import { guestOffers } from "./guestActions";
 
 /** Virtual machines, where they run and where they go. */
 export function Guests({ guests }: { guests: readonly ResourceStatus[] }) {
   const hasOwn = guests.some(({ agent }) => agent === "libvirt:domain");
-  // The list changes with the guests' places, and with two kinds of attributes of their hosts.
-  const reports = nodes.value.flatMap(({ attributes }) =>
-    Object.entries(attributes).filter(([name]) => /^(addresses|backed-up):/.test(name)),
-  );
-  const occasion = JSON.stringify([guests.map((one) => [one.name, one.nodes, one.state]), reports]);
-  const listed = useAnswer(hasOwn ? "guests" : "", (call) => service.listGuests({}, call), occasion).value?.guests;
+  const listed = usePolled(hasOwn ? "guests" : "", (call) => service.listGuests({}, call)).value?.guests;
   return (
     <>
       <table class="even">
@@ -49,6 +46,7 @@ export function Guests({ guests }: { guests: readonly ResourceStatus[] }) {
 
 function Guest({ guest, listed }: { guest: ResourceStatus; listed: readonly Listed[] | undefined }) {
   const own = listed?.find(({ name }) => name === guest.name);
+  const commands = useCommandOffers(guest);
   const leaving = guest.instances.find((one) => one.migratingTo && one.state === RunState.MIGRATING);
   const isAlone = !guest.group && !guest.cloned && guest.nodes.length > 0 && !leaving;
   return (
@@ -81,7 +79,7 @@ function Guest({ guest, listed }: { guest: ResourceStatus; listed: readonly List
           {specOf("resource", guest.name)?.allowMigrate ? "Keeps running when it moves" : "Is shut down and started again when it moves"}
         </p>
         {head.value?.quorate && (
-          <Offers offers={[...(isAlone ? [move([alone(guest)])] : []), ...(own ? guestOffers(own) : [])]} buttonsMax={1} />
+          <Offers offers={[...(isAlone ? [move([alone(guest)])] : []), ...(own ? guestOffers(own) : []), ...commands]} buttonsMax={1} />
         )}
       </td>
       {listed && (
@@ -89,15 +87,7 @@ function Guest({ guest, listed }: { guest: ResourceStatus; listed: readonly List
           {own && (
             <>
               {own.addresses.join(", ") || "No address is known"}
-              <p class="faint">
-                {own.lastBackup ? (
-                  <>
-                    Last good backup <Ago time={own.lastBackup} suffix=" ago" />
-                  </>
-                ) : (
-                  "No good backup is known"
-                )}
-              </p>
+              <Backups guest={own} />
             </>
           )}
         </td>

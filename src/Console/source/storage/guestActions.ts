@@ -4,6 +4,7 @@ import { guests, patient } from "../api/clients";
 import { specOf } from "../api/objects";
 import type { Action } from "../components/question";
 import { changing } from "../configuration/actions";
+import { revertGuest } from "../jobs/storageJobs";
 
 const danger = "It loses what it has not written to its disks.";
 
@@ -27,6 +28,24 @@ const reset = ({ name, node, domain }: Guest): Action => ({
   },
 });
 
+function backUp({ name, domain }: Guest): Action {
+  const usual = specOf("resource", name)?.parameters["backup-directory"];
+  return {
+    label: "Back up",
+    needs: GuestService.method.startGuestBackup,
+    question: {
+      title: `Back up ${name} now?`,
+      text: ["The backup continues when you close this page."],
+      inputs: [{ name: "directory", label: "Directory", help: "An existing directory on its host.", placeholder: usual, required: !usual }],
+    },
+    run: async (_, { values: { directory } }) => {
+      const { node, state } = (await guests.startGuestBackup({ guest: domain, directory }, patient)).backup!;
+      if (state.case === "failure") throw new Error(`Backing up ${name} failed on ${node}: ${state.value}`);
+      return `The backup of ${name} has begun on ${node}.`;
+    },
+  };
+}
+
 export const staysOff = (name: string) => specOf("resource", name)?.parameters["on-shutdown"] === "stay-off";
 
 function afterShutdown(name: string): Action {
@@ -47,4 +66,9 @@ function afterShutdown(name: string): Action {
   );
 }
 
-export const guestOffers = (guest: Guest): Action[] => [...(guest.node ? [powerOff(guest), reset(guest)] : []), afterShutdown(guest.name)];
+export const guestOffers = (guest: Guest): Action[] => [
+  ...(guest.node ? [powerOff(guest), reset(guest)] : []),
+  backUp(guest),
+  revertGuest(guest.name),
+  afterShutdown(guest.name),
+];

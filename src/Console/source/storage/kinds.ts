@@ -23,6 +23,12 @@ export function parameterAt({ name }: ResourceStatus, node: string, parameter: s
   return parameters[`on.${node}.${parameter}`] ?? parameters[parameter] ?? "";
 }
 
+/** Returns the nodes that have a leg of an array. */
+export const legsOf = ({ name }: ResourceStatus): string[] =>
+  Object.keys(specOf("resource", name)?.parameters ?? {})
+    .flatMap((key) => /^on\.(.+)\.leg$/.exec(key)?.slice(1) ?? [])
+    .sort();
+
 export const listOf = (text: string) =>
   text
     .split(",")

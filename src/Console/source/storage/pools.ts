@@ -1,6 +1,7 @@
 // Pools as they are declared and reported. Sizes are in MiB.
 import { allOf, specOf } from "../api/objects";
 import { nodes } from "../api/status";
+import { naturally } from "../components/words";
 
 export const poolNames = () =>
   allOf("resource")
@@ -12,6 +13,12 @@ export const halvesOf = (pool: string) =>
   nodes.value
     .filter(({ name }) => specOf("resource", pool)?.parameters[`on.${name}.address`])
     .map(({ name, pools }) => ({ node: name, size: inMiB(pools[pool]?.sizeBytes), free: inMiB(pools[pool]?.freeBytes) }));
+
+/** Returns the deleted volumes whose data is still in a pool. */
+export function keptIn(pool: string): string[] {
+  const stored = new Set(nodes.value.flatMap(({ pools }) => Object.keys(pools[pool]?.volumeBytes ?? {})));
+  return [...stored].filter((name) => specOf("resource", name)?.agent !== "drbd:volume").sort(naturally);
+}
 
 const inMiB = (bytes = 0n) => Number(bytes >> 20n);
 

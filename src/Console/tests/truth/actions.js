@@ -5,7 +5,7 @@ import { Severity } from "../../generated/microkernel/v1/event_pb.js";
 import { TargetRole } from "../../generated/microkernel/v1/resource_pb.js";
 import { Advice, NodeState } from "../../generated/microkernel/v1/status_pb.js";
 import { go, picture } from "../browser.js";
-import { failing } from "../scripted.js";
+import { failing, risky } from "../scripted.js";
 import { visit } from "../visit.js";
 import { node, object, office, resource, status } from "../worlds.js";
 
@@ -43,6 +43,8 @@ for (const [what, state, problems] of [
 for (const [what, answer, shown] of [
   ["its device fails", failing(10, "vapp2 could not be verified off: bmc: no route"), /^vapp2 could not be verified off: bmc: no route$/],
   ["it is a risk", failing(9, "db would be stopped, or use --force"), /^db would be stopped, or force it with mkctl$/],
+  ["force would accept it", risky("db would be stopped"), /^The cluster advises against it: db would be stopped\.$/],
+  ["a core of 0.4.0 aborts it", failing(10, "Node/vapp2: it is off already"), /^Node\/vapp2: it is off already$/],
   ["the connection is cut", undefined, /^The node does not respond/],
 ]) {
   test(`a fencing fails because ${what}: the dialog says that, and nothing else`, () =>
@@ -90,7 +92,7 @@ test("a restart names what depends on it, and is not offered when the cluster wo
     { id: 1, operation: "stop", resource: "shop-ip", node: "vapp1" },
     { id: 2, operation: "stop", resource: "db", node: "vapp1" },
     { id: 3, operation: "stop", resource: "db", node: "vapp2" },
-  ];
+  ].flatMap((stop) => [stop, { ...stop, id: stop.id + 3, operation: "start" }]);
   const world = { ...office(), plan: { actions } };
   return visit(world, async (page) => {
     const dialog = page.getByRole("dialog");
@@ -101,16 +103,10 @@ test("a restart names what depends on it, and is not offered when the cluster wo
     };
     await go(page, "#/resources");
     await ask();
-    assert.deepEqual(await dialog.getByRole("listitem").allInnerTexts(), [
-      "db restarts on vapp1, vapp2",
-      "shop-ip depends on it, and may restart on vapp1",
-    ]);
+    assert.deepEqual(await dialog.getByRole("listitem").allInnerTexts(), ["db restarts on vapp1, vapp2", "shop-ip restarts on vapp1"]);
     await picture(page, "restart", {});
     const { checked, objects } = world.asked.GetPlan.at(-1);
-    assert.deepEqual(
-      [checked.case, checked.value.resources, objects[0].spec.value.targetRole],
-      ["checkedRestart", ["db"], TargetRole.STOPPED],
-    );
+    assert.deepEqual([checked.case, checked.value.resources, objects], ["checkedRestart", ["db"], []]);
     await page.keyboard.press("Escape");
 
     world.plan = { actions, obstacles: ["db is not managed"] };

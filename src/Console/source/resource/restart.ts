@@ -1,0 +1,86 @@
+// Restarts. A job restarts the members of a database in turn; all else is stopped and started again by one call.
+import { JobService } from "../../generated/microkernel/v1/job_pb.js";
+import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
+import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
+import { operations } from "../api/clients";
+import { wordsFor } from "../api/failures";
+import { may } from "../api/session";
+import { resources } from "../api/status";
+import { go } from "../app/route";
+import type { Action } from "../components/question";
+import { some } from "../components/words";
+import { follow, startJob } from "../jobs/actions";
+import { isDatabase } from "./database";
+import { alone, type Whole } from "./whole";
+
+const mayStartJobs = (): boolean => may(JobService.method.startJob);
+
+const inTurn = ({ name }: ResourceStatus): string =>
+  `A job restarts the replicas of ${name} and then switches over, so that clients are interrupted once. If it cannot ask a member, it says so and stops all of them together.`;
+
+/** Says why the job will take a database down, where its status shows that already. */
+function outageOf({ name, managed, instances }: ResourceStatus): string | undefined {
+  const hasSuccessor = instances.some(({ promoted, promotionScore = 0 }) => !promoted && promotionScore > 0);
+  if (!managed) return `All members of ${name} stop together, because it is not managed.`;
+  if (!instances.some(({ promoted }) => promoted)) return `All members of ${name} stop together, because it has no primary.`;
+  return hasSuccessor ? undefined : `No replica can take over, so ${name} is down while its primary restarts.`;
+}
+
+function stoppedTogether(members: readonly ResourceStatus[]): string[] {
+  const names = new Set(members.flatMap((one) => (one.database && (one.cloned || isDatabase(one)) ? [one.database.name] : [])));
+  const advice = mayStartJobs()
+    ? "Restart the database instead to have them restart in turn."
+    : "Only an operator may restart them in turn.";
+  return [...names].map((name) => `All members of ${name} stop together. ${advice}`);
+}
+
+/** Starts a job for each database. `done` says what has happened before, which a failure must not hide. */
+async function startJobs(databases: readonly ResourceStatus[], done: string[]): Promise<void> {
+  for (const { name } of databases) {
+    try {
+      const job = await startJob({ case: "restartDatabase", value: { database: name } });
+      done.push(databases.length === 1 ? follow(job) : `Job ${job.id} restarts ${name}.`);
+    } catch (error) {
+      throw done.length === 0 ? error : new Error(`${done.join(" ")} The restart of ${name} has not begun: ${wordsFor(error)}`);
+    }
+  }
+  if (databases.length > 1) go("jobs");
+}
+
+export function restart(wholes: readonly Whole[]): Action {
+  const databases = mayStartJobs() ? wholes.flatMap(({ kind, members }) => (kind === "resource" ? members.filter(isDatabase) : [])) : [];
+  const isLeftToJob = ({ members }: Whole): boolean =>
+    members.every(({ database }) => databases.some(({ name }) => name === database?.name));
+  const others = wholes.filter((whole) => !isLeftToJob(whole));
+  const request = { resources: others.map(({ name }) => name) };
+  const hasOthers = others.length > 0;
+  return {
+    label: "Restart",
+    needs: OperationService.method.restart,
+    question: {
+      title: `Restart ${some([...databases.map(({ name }) => name), ...request.resources], "resource")}?`,
+      text: [
+        ...databases.filter((one) => !outageOf(one)).map(inTurn),
+        ...(hasOthers
+          ? [`Resources that depend on ${some(request.resources, "resource")} are stopped first, and started again afterwards.`]
+          : []),
+      ],
+      dangers: [...databases.flatMap((one) => outageOf(one) ?? []), ...stoppedTogether(others.flatMap(({ members }) => members))],
+      ...(hasOthers && { suppose: () => ({ checked: { case: "checkedRestart", value: request } }) }),
+    },
+    run: async (_, { previewDigest }) => {
+      // This comes first, so that nothing has begun if its preview is outdated.
+      if (hasOthers) await operations.restart({ ...request, previewDigest });
+      const done = hasOthers ? [`Restarting ${some(request.resources, "resource")}.`] : [];
+      await startJobs(databases, done);
+      return done.join(" ");
+    },
+  };
+}
+
+/** Offers the restart of a whole database at one of its parts. */
+export function restartFromPart({ members }: Whole): Action[] {
+  const name = members.find((one) => one.database && !isDatabase(one))?.database?.name;
+  const database = resources.value.find((one) => one.name === name && one.nodes.length > 0);
+  return database && mayStartJobs() ? [{ ...restart([alone(database)]), label: "Restart the database" }] : [];
+}

@@ -1,0 +1,68 @@
+// The cluster decides what belongs to a guest, and which host backs it up.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { go, picture } from "../browser.js";
+import { confirm, dialogOf, press, pressAt, submitOf } from "../dialogs.js";
+import { visit } from "../visit.js";
+import { object } from "../worlds.js";
+import { workshop } from "./world.js";
+
+test("a guest is deleted with all that its recipe names, which the question lists", () => {
+  const titles = ["Resource/web", "Resource/web-disk0", "Secret/web-user-data"];
+  const deleted = titles.map((title) => ({ kind: title.split("/")[0], name: title.split("/")[1] }));
+  const world = workshop({ expand: ({ recipe }) => recipe.case === "deletedGuest" && recipe.value === "web" && { deleted } });
+  return visit(world, async (page) => {
+    await pressAt(page, "resource/web", "Delete");
+    await dialogOf(page).getByText("Deleted with it: resource web-disk0, secret web-user-data.").waitFor();
+    await confirm(page, { Type: "web" });
+    assert.deepEqual(
+      world.asked.Delete.map(({ objects }) => objects.map(({ kind, name }) => `${kind}/${name}`)),
+      [titles],
+    );
+  });
+});
+
+test("a backup is refused, begun and followed to its end", () => {
+  const run = (name, value) => ({ node: "vapp2", id: "b1", state: { case: name, value } });
+  const world = workshop({
+    answers: { StartGuestBackup: ({ directory }) => ({ backup: directory ? run("percent", 0) : run("failure", "it is full") }) },
+  });
+  return visit(world, async (page) => {
+    await go(page, "#/storage");
+    await page.getByText("No good backup is known").waitFor();
+    await press(page.getByRole("row", { name: /^web / }), "Back up");
+    await submitOf(page).click();
+    await dialogOf(page).getByText("Backing up web failed on vapp2: it is full").waitFor();
+    await confirm(page, { Directory: "/mnt" });
+    const { guest, directory } = world.asked.StartGuestBackup.at(-1);
+    assert.deepEqual([guest, directory], ["shop", "/mnt"]);
+    for (const [state, words] of [
+      [run("percent", 40), /Backing up on vapp2:\s+40 %/],
+      [run("failure", "no space"), "The last backup on vapp2 failed: no space"],
+      [run("path", "/mnt/shop/1"), "Backed up to /mnt/shop/1 on vapp2"],
+    ]) {
+      world.guests[0].backupRuns = [state];
+      await page.getByText(words).waitFor();
+    }
+  });
+});
+
+test("an existing guest is adopted by its recipe", () => {
+  const definition = "<domain>\n  <name>wiki</name>\n</domain>";
+  const world = workshop({ expand: () => ({ objects: [object("wiki", "resource", { agent: "libvirt:domain" }, { revision: -1n })] }) });
+  return visit(world, async (page) => {
+    await go(page, "#/add/adopted");
+    await page.getByLabel("Name", { exact: true }).fill("wiki");
+    await page.getByLabel("Definition").fill(definition);
+    await page.getByLabel("Host with its disks").selectOption("vapp2");
+    await page.getByText("Resource/wiki is new").waitFor();
+    await picture(page, "wizard-adopted");
+    await page.getByRole("button", { name: "Create wiki" }).click();
+    await page.getByRole("heading", { name: "wiki is created" }).waitFor();
+    const { recipe } = world.asked.Expand.at(-1);
+    assert.deepEqual(
+      [recipe.case, recipe.value.definition, recipe.value.pool, recipe.value.source],
+      ["adoptedGuest", definition, "fast", "vapp2"],
+    );
+  });
+});
