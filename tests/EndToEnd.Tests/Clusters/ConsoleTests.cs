@@ -24,6 +24,7 @@ public sealed class ConsoleTests : InstancesTest
     [InlineData("forms")]
     [InlineData("input")]
     [InlineData("recipes")]
+    [InlineData("operations")]
     public async Task Pages_OfClustersMadeUp_AreTrueQuickAndOpenToAll(string file)
     {
         await BuildAsync();
@@ -183,7 +184,7 @@ public sealed class ConsoleTests : InstancesTest
         await PlayOnAsync(running, file);
     }
 
-    private static async Task PlayOnAsync(TestCluster<WebStack> running, string file, string variable = "SITUATIONS=")
+    internal static async Task PlayOnAsync(TestCluster<WebStack> running, string file, params string[] variables)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var network = running.Lab.Topology.Network(LabTopology.Service);
@@ -193,11 +194,14 @@ public sealed class ConsoleTests : InstancesTest
             IPEndPoint.Parse($"{network.AddressOf(running[port.Key].Host.Spec)}:{CoreConfiguration.ApiPort}"),
             end.Token)));
 
-        await PlayAsync(
-            file, $"CONSOLE_PORTS={string.Join(',', ports.Select(port => $"{port.Key}={port.Value}"))}",
+        string[] access =
+        [
+            $"CONSOLE_PORTS={string.Join(',', ports.Select(port => $"{port.Key}={port.Value}"))}",
             $"CONSOLE_ADMIN={await TokenAsync(running, "admin")}",
             $"CONSOLE_OPERATOR={await TokenAsync(running, "operator")}",
-            $"CONSOLE_VIEWER={await TokenAsync(running, "viewer")}", variable);
+            $"CONSOLE_VIEWER={await TokenAsync(running, "viewer")}",
+        ];
+        await PlayAsync(file, [.. access, .. variables]);
 
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxies);
