@@ -16,12 +16,11 @@ import { alone, type Whole } from "./whole";
 const mayStartJobs = (): boolean => may(JobService.method.startJob);
 
 const inTurn = ({ name }: ResourceStatus): string =>
-  `A job restarts the replicas of ${name} and then switches over, so that clients are interrupted once. If it cannot ask a member, it says so and stops all of them together.`;
+  `A job restarts the replicas of ${name} and then switches over, so that clients are interrupted once. It fails if a member does not answer.`;
 
 /** Says why the job will take a database down, where its status shows that already. */
-function outageOf({ name, managed, instances }: ResourceStatus): string | undefined {
+function outageOf({ name, instances }: ResourceStatus): string | undefined {
   const hasSuccessor = instances.some(({ promoted, promotionScore = 0 }) => !promoted && promotionScore > 0);
-  if (!managed) return `All members of ${name} stop together, because it is not managed.`;
   if (!instances.some(({ promoted }) => promoted)) return `All members of ${name} stop together, because it has no primary.`;
   return hasSuccessor ? undefined : `No replica can take over, so ${name} is down while its primary restarts.`;
 }
