@@ -52,8 +52,9 @@ public sealed partial class OldManagerTests : IDisposable
         WriteTool("mkctl", $"echo \"$*\" >>{_folder}/called; exit {exitCode}");
         WriteTool("dmesg", "echo \"drbd r0: conn( Connected -> TearDown ) pdsk( ${DISK:-UpToDate} -> DUnknown )\"");
         WriteTool("drbdsetup", $"echo exists resource name:$3 role:{role} suspended:no");
+        var script = Path.Combine(Repository.Root, "src", "Drivers", "Drbd", "fence-peer");
         var handler = Quoted().Match(outcome).Groups[1].Value
-            .Replace("/usr/lib/microkernel", Path.Combine(Repository.Root, "packaging"), StringComparison.Ordinal)
+            .Replace("/usr/lib/microkernel/drbd-fence-peer", script, StringComparison.Ordinal)
             .Replace("/dev/kmsg", "/dev/null", StringComparison.Ordinal);
 
         var shell = Subprocess.Run(

@@ -18,9 +18,9 @@ internal static class MisspeltParameters
     {
         var accepted = stored is not null && AgentOf(stored) == AgentOf(next) ? NamesOf(stored) : [];
         var listed = agent.Parameters.Where(one => !one.Family).Select(one => one.Name).ToList();
+        // A name with a dot belongs to a family or is for one node. Fence agents take hyphens for underscores.
         return
             from name in NamesOf(next).Except(accepted)
-            // A name with a dot belongs to a family or is for one node. Fence agents take hyphens for underscores.
             where !name.Contains('.', StringComparison.Ordinal) && !listed.Contains(name)
             where next.FenceDevice is null || !listed.Contains(name.Replace('-', '_'))
             let meant = NearestName.Find(name, listed)

@@ -92,7 +92,8 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
 
         if (isCreateOnly)
         {
-            throw CallErrors.Aborted($"{wanted.Title()} has been created meanwhile");
+            throw CallErrors.Aborted($"{wanted.Title()} has been created meanwhile")
+                .WithCode(CallFailureCode.ObjectChanged);
         }
 
         if (!same.Spec()!.SaysTheSameAs(next.Spec()!))

@@ -35,6 +35,7 @@ internal static class ApiSurface
         ["JobService.CancelJob"] = "it changes only a job; a scenario plays it",
         ["NodeDriverService.InstructResource"] = "it is work by hand, which is drawn on the hosts",
         ["GuestService.OpenScreen"] = "it reaches only the inside of a guest",
+        ["GuestService.StartGuestBackup"] = "it only reads a guest's disks",
         ["GuestService.ResetGuest"] = "it reaches only the inside of a guest",
         ["GuestService.PowerOffGuest"] = "its driver disables the guest by Apply, which is drawn",
         ["Object.alert"] = "only the notify sidecar reads it, and no sidecar is simulated",
