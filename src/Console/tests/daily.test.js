@@ -157,10 +157,9 @@ const tasks = {
       .click();
     await fill({ state: "/nowhere/state" });
     await apply();
-    await panel("Failures").waitFor();
+    await sees(/cannot touch/, panel("Failures"));
     await open("Overview");
     await sees(/^broken (has failed|had failures)/, panel("Problems"));
-    await sees(/cannot touch/, panel("Problems"));
     assert.doesNotMatch(await main().innerText(), /mkctl/);
     await picture(page, "real-failure");
     assert.deepEqual(await listed(() => main().getByLabel("Resources to show").selectOption("attention")), ["broken"]);

@@ -13,23 +13,17 @@ public sealed class DatabaseRestartTests
     private string Effects => string.Join(", ", _database.Effects);
 
     [Theory]
-    [InlineData("a", true, 0, "restart b, switch to b")]
-    [InlineData("a", true, 2, "restart b, restart a, restart b")]
-    [InlineData("a", true, 3, "restart b, restart a, restart b, restart b")]
-    [InlineData("a", true, 99, "restart b, restart a, restart b, restart b")]
-    [InlineData("a", false, 0, "restart a, restart b")]
-    [InlineData(null, true, 0, "restart all of pg")]
+    [InlineData(true, 0, "restart b, switch to b")]
+    [InlineData(true, 2, "restart b, restart a, restart b")]
+    [InlineData(true, 3, "restart b, restart a, restart b, restart b")]
+    [InlineData(true, 99, "restart b, restart a, restart b, restart b")]
+    [InlineData(false, 0, "restart a, restart b")]
     public async Task Restart_WithOrWithoutALostRunnerAtEachStep_TakesEachTurnOnce(
-        string? primary, bool hasSuccessor, int restartsNeeded, string effects)
+        bool hasSuccessor, int restartsNeeded, string effects)
     {
         foreach (var losesRunners in new[] { false, true })
         {
-            var database = new PretendedDatabase
-            {
-                Primary = primary,
-                HasSuccessor = hasSuccessor,
-                RestartsNeeded = restartsNeeded,
-            };
+            var database = new PretendedDatabase { HasSuccessor = hasSuccessor, RestartsNeeded = restartsNeeded };
 
             var job = await database.RunAsync(Restart, losesRunners);
 
@@ -80,9 +74,10 @@ public sealed class DatabaseRestartTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Restart_ThatBeginsBetweenTwoPrimaries_TakesTurnsOnceOneLeads(bool isInTransition)
+    [InlineData(true, "restart b, switch to b")]
+    [InlineData(false, "")]
+    public async Task Restart_WithoutAPrimary_WaitsForOneThatIsComing_AndIsOtherwiseRefused(
+        bool isInTransition, string effects)
     {
         _database.Primary = null;
         _database.Distort = status =>
@@ -93,7 +88,7 @@ public sealed class DatabaseRestartTests
 
         await _database.RunAsync(Restart);
 
-        Assert.Equal("restart b, switch to b", Effects);
+        Assert.Equal(effects, Effects);
     }
 
     [Fact]

@@ -165,11 +165,6 @@ internal sealed class PretendedDatabase : CallInvoker
         }
 
         status.Resources.Add([gateway, new(gateway) { Name = "pg-patroni" }, new() { Name = "web" }]);
-        if (Effects.Contains("restart all of pg"))
-        {
-            status.Pending.Add(new PendingRequest { Kind = PendingKind.Restart, About = new() { Name = "pg" } });
-        }
-
         Distort?.Invoke(status);
         return status;
     }

@@ -27,7 +27,7 @@ internal sealed class BareCalls(ChannelBase channel, TimeSpan patience, Cancella
         return string.Join('\n', answer.Results.Select(result => $"{result.Key}: {result.Value}"));
     }
 
-    /// <summary>Returns the job's notes when it has ended.</summary>
+    /// <summary>Returns the job as text when it has ended.</summary>
     public async Task<string> RunJobAsync(JobSpec spec)
     {
         var jobs = new JobService.JobServiceClient(channel);
@@ -38,8 +38,7 @@ internal sealed class BareCalls(ChannelBase channel, TimeSpan patience, Cancella
             job = watch.ResponseStream.Current.Job;
         }
 
-        Assert.True(job.State == JobState.Succeeded, job.ToString());
-        return string.Join('\n', job.Notes.Select(note => note.Message));
+        return job.ToString();
     }
 
     /// <summary>Confirms a preview after a resource was stopped, and returns the message of the refusal.</summary>

@@ -17,7 +17,7 @@ public sealed class OperationTableTests : InstancesTest
         spec: { agent: "process:daemon", parameters: { program: /bin/sleep, arguments: infinity } }
         """;
 
-    /// <summary>Without Patroni there is no primary, so a restart stops all members together.</summary>
+    /// <summary>Without Patroni there is no primary, so a restart is refused.</summary>
     private const string Database = """
         { kind: Secret, metadata: { name: pg-passwords }, spec: { values: { password: sesame } } }
         ---
@@ -70,8 +70,8 @@ public sealed class OperationTableTests : InstancesTest
             StartPythonDriversAsync, DeclareDaemonAsync, "mkctl agent run daemon signal name=CONT --yes",
             calls => calls.InstructAsync("daemon", "signal", "name", "CONT"), AssertSignalledAsync),
         ["restart"] = new(
-            StartSidecarsAsync, DeclareDatabaseAsync, "mkctl restart pg",
-            calls => calls.RunJobAsync(new() { RestartDatabase = new() { Database = "pg" } }), AssertRestartedAsync),
+            StartSidecarsAsync, DeclareDatabaseAsync, "mkctl restart pg || [ $? = 4 ]",
+            calls => calls.RunJobAsync(new() { RestartDatabase = new() { Database = "pg" } }), AssertSparedAsync),
         ["delete"] = new(
             StartSidecarsAsync, DeclareDatabaseAsync, "mkctl postgres delete pg",
             calls => calls.RunJobAsync(new() { DeleteDatabase = new() { Database = "pg" } }), AssertDeletedAsync),
@@ -204,12 +204,12 @@ public sealed class OperationTableTests : InstancesTest
         Assert.Matches($@"pid\W+{process}\b", outcome.Report);
     }
 
-    private static async Task AssertRestartedAsync(TestCluster<WebStack> running, Outcome outcome)
+    private static async Task AssertSparedAsync(TestCluster<WebStack> running, Outcome outcome)
     {
         var job = Assert.Single(outcome.Jobs);
-        Assert.Equal((JobSpec.WorkOneofCase.RestartDatabase, JobState.Succeeded), (job.Spec.WorkCase, job.State));
-        Assert.Contains("All members stop together", outcome.Report, StringComparison.Ordinal);
-        await running.WaitForAsync(IsDatabaseUp, "all parts of pg after its restart");
+        Assert.Equal((JobSpec.WorkOneofCase.RestartDatabase, JobState.Failed), (job.Spec.WorkCase, job.State));
+        Assert.Contains("because it has no primary", outcome.Report, StringComparison.Ordinal);
+        Assert.True(IsDatabaseUp(await CoreSocket.StatusAsync(running.Observer.Host)), "A part of pg has stopped.");
     }
 
     private static async Task AssertDeletedAsync(TestCluster<WebStack> running, Outcome outcome)

@@ -18,10 +18,10 @@ const mayStartJobs = (): boolean => may(JobService.method.startJob);
 const inTurn = ({ name }: ResourceStatus): string =>
   `A job restarts the replicas of ${name} and then switches over, so that clients are interrupted once. It fails if a member does not answer.`;
 
-/** Says why the job will take a database down, where its status shows that already. */
+/** Says why the job will fail or take a database down, where its status shows that already. */
 function outageOf({ name, instances }: ResourceStatus): string | undefined {
   const hasSuccessor = instances.some(({ promoted, promotionScore = 0 }) => !promoted && promotionScore > 0);
-  if (!instances.some(({ promoted }) => promoted)) return `All members of ${name} stop together, because it has no primary.`;
+  if (!instances.some(({ promoted }) => promoted)) return `The restart fails unless ${name} has a primary by then.`;
   return hasSuccessor ? undefined : `No replica can take over, so ${name} is down while its primary restarts.`;
 }
 

@@ -39,12 +39,12 @@ for (const [what, role, begin, words, jobs, plain] of [
   });
 }
 
-test("a database without a primary: the question says that its members stop together", () => {
+test("a database without a primary: the question says that its restart fails", () => {
   const world = workshop();
   world.status.resources.find(({ name }) => name === "pg").instances[0].promoted = false;
   return visit(world, async (page) => {
     await pressAt(page, "resource/pg", "Restart");
-    await dialogOf(page).getByText("All members of pg stop together, because it has no primary.").waitFor();
+    await dialogOf(page).getByText("The restart fails unless pg has a primary by then.").waitFor();
   });
 });
 

@@ -23,9 +23,10 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
             ? $"{held.Name} is in maintenance"
         : null;
 
-    /// <summary>Gets a member that could not take its turn while another one serves; null if there is none.</summary>
-    public string? Silent =>
-        Gateway.Nodes.FirstOrDefault(node => Primary is not null && Status.LastRestartOf(Name, node) is null);
+    private string? AgainstTurns => Primary is null ? "it has no primary"
+        : Gateway.Nodes.FirstOrDefault(node => Status.LastRestartOf(Name, node) is null) is { } silent
+            ? $"Patroni or its keeper does not answer on {silent}"
+        : null;
 
     /// <summary>Gets what each member is doing, for people.</summary>
     public string Details => string.Join("; ", Gateway.Instances.Select(one => $"{one.Node}: {one.Detail}"));
@@ -36,8 +37,7 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
             ? new(status, gateway)
             : null;
 
-    /// <exception cref="MistakeException">A restart would be against a hold, or would have to stop the primary.
-    /// </exception>
+    /// <exception cref="MistakeException">It is held, or all its members would have to stop together.</exception>
     public void RequireRestartable()
     {
         if (Hold is { } hold)
@@ -45,10 +45,10 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
             throw Mistakes.Refused("", $"{Name} cannot be restarted while {hold}", "End that first.");
         }
 
-        if (Silent is { } node)
+        if (AgainstTurns is { } reason)
         {
             throw Mistakes.Refused(
-                "", $"The members cannot restart in turn, because Patroni or its keeper does not answer on {node}",
+                "", $"The members of {Name} cannot restart in turn, because {reason}",
                 $"Repair that, or stop all members together with 'mkctl restart {Name} --force'.");
         }
     }

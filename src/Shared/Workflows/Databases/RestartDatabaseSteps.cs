@@ -24,7 +24,6 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         return job.Phase switch
         {
             JobPhase.Checking => Check(members),
-            JobPhase.Stopping => await RestartTogetherAsync(members),
             _ when LostMember(status) is { } node => Disturbed($"{node} has been away"),
             _ when StoppedMember(members) is { } node =>
                 Disturbed($"The member on {node} was stopped") with { MustLast = true },
@@ -48,14 +47,6 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
 
         members.RequireRestartable();
         job.Checkpoint.Restart = new();
-        job.Checkpoint.Revision = status.Revision;
-        if (members.Primary is null)
-        {
-            Note($"All members stop together, because {Name} has no primary.");
-            job.Situation = $"If the restart is pending, 'mkctl cancel {Name}' takes it back.";
-            return new JobStep.Enter(JobPhase.Stopping);
-        }
-
         RememberNodes(job, status);
         Progress.Primary = members.Primary;
         Progress.Replicas.Add(members.Replicas);
@@ -168,37 +159,12 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         return new JobStep.Enter(JobPhase.Settling);
     }
 
-    /// <summary>A database that has found a primary since the check is never stopped as a whole.</summary>
-    private async Task<JobStep> RestartTogetherAsync(DatabaseMembers members)
-    {
-        if (IsPending(members.Status, PendingKind.Restart))
-        {
-            return new JobStep.Enter(JobPhase.Settling);
-        }
-
-        if (members.Primary is not null)
-        {
-            Note($"{members.Primary} has become the primary, so the members restart in turn.");
-            return new JobStep.Enter(JobPhase.Checking);
-        }
-
-        job.Checkpoint.Revision = (await calls.RestartAsync(Name)).Revision;
-        return new JobStep.Enter(JobPhase.Settling);
-    }
-
     private async Task<JobStep> SettleAsync()
     {
-        var isSwitchover = Progress.Successor.Length > 0;
-        var goal = isSwitchover ? SwitchedOver : Goal.Of(ResourceTarget.Restarted, [Name]);
-        goal.Revision = job.Checkpoint.Revision;
-        if (StepAfter($"Restarting {Name}", await calls.WaitAsync(goal)) is { } unfinished)
+        var wait = await calls.WaitAsync(new(SwitchedOver) { Revision = job.Checkpoint.Revision });
+        if (StepAfter($"Switching {Name} over to {Progress.Successor}", wait) is { } unfinished)
         {
             return unfinished;
-        }
-
-        if (!isSwitchover)
-        {
-            return new JobStep.Finish();
         }
 
         Note($"{Progress.Successor} has taken over from {Progress.Primary}.");
@@ -218,8 +184,9 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
     private string? LostMember(GetStatusResponse status) =>
         Absentees(job, status).Intersect(Progress.Replicas.Append(Progress.Primary)).FirstOrDefault();
 
-    private string? StoppedMember(DatabaseMembers members) => Progress.Replicas.Append(Progress.Primary)
-        .Except([.. members.Gateway.Instances.Select(one => one.Node), ""]).FirstOrDefault();
+    private string? StoppedMember(DatabaseMembers members) =>
+        Progress.Replicas.Append(Progress.Primary).Except(members.Gateway.Instances.Select(one => one.Node))
+            .FirstOrDefault();
 
     private bool IsPending(GetStatusResponse status, PendingKind kind) =>
         status.Pending.Any(pending => pending.Kind == kind && pending.About.Name == Name);

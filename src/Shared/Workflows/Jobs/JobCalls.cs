@@ -55,9 +55,6 @@ public abstract class JobCalls
     internal Task SetStandbyAsync(string node, bool standby) => ChangeAsync((core, options) =>
         Operations(core).SetStandbyAsync(new() { Node = node, Standby = standby }, options));
 
-    internal Task<RestartResponse> RestartAsync(string resource) =>
-        ChangeAsync((core, options) => Operations(core).RestartAsync(new() { Resources = { resource } }, options));
-
     internal Task<MoveResponse> MoveAsync(MoveRequest move) =>
         ChangeAsync((core, options) => Operations(core).MoveAsync(move, options));
 

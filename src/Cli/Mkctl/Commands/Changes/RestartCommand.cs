@@ -90,14 +90,13 @@ internal sealed class RestartCommand : ClusterCommand
         CancellationToken cancellation)
     {
         databases.ForEach(one => one.RequireRestartable());
-        var inTurn = databases.FindAll(one => one.Primary is not null);
-        var stopped = declared.ExceptBy(inTurn.Select(one => one.Name), one => one.Name()).Select(one => one.Clone())
-            .ToList();
+        var stopped = declared.ExceptBy(databases.Select(one => one.Name), one => one.Name())
+            .Select(one => one.Clone()).ToList();
         if (stopped.Count == 0)
         {
             session.Print(
-                inTurn[0].Status, inTurn.Select(one => one.Name),
-                () => inTurn.ForEach(one => session.Out.WriteLine(Forecast(one))));
+                databases[0].Status, databases.Select(one => one.Name),
+                () => databases.ForEach(one => session.Out.WriteLine(Forecast(one))));
             return ExitCodes.Ok;
         }
 
@@ -112,7 +111,6 @@ internal sealed class RestartCommand : ClusterCommand
 
     private static string Forecast(DatabaseMembers database) => database switch
     {
-        { Primary: null } => $"All members of {database.Name} would stop together, because it has no primary.",
         { Successor: null } =>
             $"No replica can take over, so {database.Name} would be down while it restarts on {database.Primary}.",
         _ => $"{database.Name} would restart on {string.Join(", ", database.Replicas)}, "
