@@ -28,7 +28,8 @@ public static class JobTitles
     {
         if (job.State != JobState.Running)
         {
-            var state = job.State.ToString().ToLowerInvariant();
+            var wasRefused = job is { Phase: JobPhase.Checking, Failure.Kind: JobFailureKind.Refused };
+            var state = wasRefused ? "refused" : job.State.ToString().ToLowerInvariant();
             return job.Failure is null
                 ? state
                 : $"{state}: {job.Failure.Message.TrimEnd('.')}. {job.Situation}".TrimEnd();
