@@ -1,6 +1,6 @@
 namespace Microkernel.Workflows;
 
-/// <summary>What the members of one Patroni cluster have in common. src/Sidecars/EtcdGateway/Member adds the rest.</summary>
+/// <summary>What the members of one Patroni cluster have in common. EtcdGateway/Member adds the rest.</summary>
 internal sealed record PatroniSettings(
     string Name, List<(string Node, string Address)> Hosts, List<string> Clients, int Port, int GatewayPort,
     int ApiPort)
