@@ -53,7 +53,7 @@ internal sealed record GatewayReport(string Score)
         ResourceObstacle.Attribute(resource, Obstacle),
         new() { Name = $"detail:{resource}", Value = Detail },
         new() { Name = $"promotion:{resource}", Value = Score },
-        // Before the restart's id, so that whoever waits for that id reads what the restart has left pending.
+        // This comes first, so that a job that sees the restart's id also sees what is still pending.
         new() { Name = $"restart-pending:{resource}", Value = PendingSettings },
         new() { Name = $"restarted:{resource}", Value = LastRestart },
     ];

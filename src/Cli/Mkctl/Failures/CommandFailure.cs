@@ -17,7 +17,7 @@ internal sealed class CommandFailure(
     public IReadOnlyList<string> Details { get; } = details ?? [];
 
     /// <summary>Gets whether the cluster does not know the call, as a core of an earlier version does not.</summary>
-    public bool IsUnknownCall { get; init; }
+    public bool IsUnknownCall => Refusal is StatusCode.Unimplemented;
 
     /// <summary>Gets the status with which a server has refused the call; null for any other failure.</summary>
     public StatusCode? Refusal { get; init; }

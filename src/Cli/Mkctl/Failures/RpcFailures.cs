@@ -42,7 +42,6 @@ internal static partial class RpcFailures
             (StatusCode.Unavailable, _) => new PassedOverException(server, PassedOver.NoLeader, e.Status.Detail),
             _ => new CommandFailure(ExitCode(e.StatusCode), Sentence(e), Next(e.StatusCode), Violations(e))
             {
-                IsUnknownCall = e.StatusCode == StatusCode.Unimplemented,
                 Refusal = e.StatusCode,
                 Code = e.GetRpcStatus()?.GetDetail<V1.CallFailure>()?.Code ?? V1.CallFailureCode.Unspecified,
             },

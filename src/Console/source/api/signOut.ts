@@ -30,7 +30,7 @@ export async function endSession(token: string, report: (remark: string) => void
   let baseUrl = server.peek();
   let answer = "";
   for (let tries = 0; tries < triesMax; tries++) {
-    // The usual client would send the token of whoever has signed in since.
+    // The usual client would send the token of a later sign-in.
     const identity = createClient(IdentityService, createGrpcWebTransport({ baseUrl }));
     try {
       await identity.signOut({}, call);

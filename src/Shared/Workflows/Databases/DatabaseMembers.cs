@@ -53,6 +53,6 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
         }
     }
 
-    internal static MistakeException NotFound(string name) =>
+    public static MistakeException NotFound(string name) =>
         Mistakes.NotFound("database", $"No database is named '{name}'", "See 'mkctl status'.");
 }

@@ -21,7 +21,7 @@ internal sealed class DeleteDatabaseSteps(Job job, JobCalls calls) : JobSteps
         return job.Phase switch
         {
             JobPhase.Checking => await CheckAsync(parts, created),
-            _ when created is not null && !created.Equals(job.Checkpoint.Created) => Spare(),
+            _ when created is not null && !created.Equals(job.Checkpoint.Created) => Spare(job, Name),
             JobPhase.Declaring => await DisableAsync(Disabling(parts)),
             JobPhase.Stopping => await AwaitStopAsync(Served(parts)) ?? new JobStep.Enter(JobPhase.Cleaning),
             JobPhase.Cleaning => await ForgetAsync(),
@@ -31,12 +31,13 @@ internal sealed class DeleteDatabaseSteps(Job job, JobCalls calls) : JobSteps
         };
     }
 
-    private static List<string> Served(List<V1.Object> parts) => Disabling(parts).ConvertAll(one => one.Name());
+    private static bool IsServed(V1.Object part) => part.Resource is { Agent: not Databases.GatewayAgent };
+
+    private static List<string> Served(List<V1.Object> parts) => parts.FindAll(IsServed).ConvertAll(one => one.Name());
 
     private static List<V1.Object> Disabling(List<V1.Object> parts)
     {
-        var served = parts.FindAll(one => one.Resource is { Agent: not Databases.GatewayAgent })
-            .ConvertAll(one => one.Clone());
+        var served = parts.FindAll(IsServed).ConvertAll(one => one.Clone());
         foreach (var resource in served)
         {
             resource.Resource.TargetRole = TargetRole.Stopped;
@@ -110,11 +111,5 @@ internal sealed class DeleteDatabaseSteps(Job job, JobCalls calls) : JobSteps
         job.Checkpoint.Revision = job.Deleted.Revision;
         job.Situation = "";
         return new JobStep.Enter(JobPhase.Settling);
-    }
-
-    private JobStep.Fail Spare()
-    {
-        job.Situation = "";
-        return new JobStep.Fail($"{Name} has been declared again, so it is left alone.", JobFailureKind.Conflict);
     }
 }

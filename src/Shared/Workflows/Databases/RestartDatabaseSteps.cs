@@ -40,7 +40,8 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
     {
         var status = members.Status;
         var mayBeBetweenPrimaries = members.Primary is null && status.Transition is not null;
-        if (mayBeBetweenPrimaries || IsPending(status, PendingKind.Move) || IsPending(status, PendingKind.Restart))
+        var hasRequest = IsPending(status, PendingKind.Move, Name) || IsPending(status, PendingKind.Restart, Name);
+        if (mayBeBetweenPrimaries || hasRequest)
         {
             return new JobStep.Wait($"{Name} is not at rest");
         }
@@ -74,7 +75,7 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         var node = Progress.Queue[0];
         if (members.Primary != Progress.Primary)
         {
-            return Dethroned;
+            return PrimaryChanged;
         }
 
         if (members.Hold is { } hold)
@@ -128,7 +129,7 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
 
         if (members.Primary != Progress.Primary)
         {
-            return Dethroned;
+            return PrimaryChanged;
         }
 
         if (lacksSetting)
@@ -144,7 +145,7 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
     private async Task<JobStep> SwitchOverAsync(DatabaseMembers members)
     {
         var move = new MoveRequest { Resource = Name, Node = Progress.Successor };
-        if (members.Primary != move.Node && !IsPending(members.Status, PendingKind.Move))
+        if (members.Primary != move.Node && !IsPending(members.Status, PendingKind.Move, Name))
         {
             var preview = await calls.PlanAsync(new() { Moves = { move }, Goal = SwitchedOver });
             if (RefusalIn($"Switching {Name} over to {move.Node}", preview) is { } refusal)
@@ -175,7 +176,7 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
     private WaitRequest SwitchedOver => Goal.Of(ResourceTarget.MovedTo, [Name], Progress.Successor);
 
     /// <summary>The next member in the queue could be the one that serves now.</summary>
-    private JobStep.Fail Dethroned =>
+    private JobStep.Fail PrimaryChanged =>
         Disturbed($"{Progress.Primary} has ceased to be the primary") with { MustLast = true };
 
     private JobStep.Fail Disturbed(string what) =>
@@ -187,9 +188,6 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
     private string? StoppedMember(DatabaseMembers members) =>
         Progress.Replicas.Append(Progress.Primary).Except(members.Gateway.Instances.Select(one => one.Node))
             .FirstOrDefault();
-
-    private bool IsPending(GetStatusResponse status, PendingKind kind) =>
-        status.Pending.Any(pending => pending.Kind == kind && pending.About.Name == Name);
 
     private void Note(string message) => job.Notes.Add(new JobNote { Message = message });
 }

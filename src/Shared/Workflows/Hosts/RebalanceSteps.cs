@@ -53,7 +53,7 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
             return absent;
         }
 
-        if (!IsPending(status))
+        if (!IsMoving(status))
         {
             if (await HarmAsync() is { } harm)
             {
@@ -97,7 +97,7 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
             }
 
             // A destination that has just returned is not ready at once, or the failover has undone the move.
-            return IsPending(status) ? new JobStep.Wait(fail.Details[0]) { Finally = fail } : Next(status);
+            return IsMoving(status) ? new JobStep.Wait(fail.Details[0]) { Finally = fail } : Next(status);
         }
 
         if (NewFailure(job, status.Resources.Where(one => one.State != RunState.Started)) is { } failure)
@@ -118,8 +118,7 @@ internal sealed class RebalanceSteps(Job job, JobCalls calls) : JobSteps
     private bool WasDisturbed(GetStatusResponse status) =>
         HasLostItsLeader(job, status) || Absentees(job, status).Contains(Move.Node);
 
-    private bool IsPending(GetStatusResponse status) =>
-        status.Pending.Any(pending => pending.Kind == PendingKind.Move && pending.About.Name == Move.Resource);
+    private bool IsMoving(GetStatusResponse status) => IsPending(status, PendingKind.Move, Move.Resource);
 
     private JobStep Next(GetStatusResponse status)
     {

@@ -52,6 +52,16 @@ internal abstract class JobSteps
     protected static bool HasLostItsLeader(Job job, GetStatusResponse status) =>
         job.Checkpoint.Term != 0 && job.Checkpoint.Term != status.Term;
 
+    protected static bool IsPending(GetStatusResponse status, PendingKind kind, string resource) =>
+        status.Pending.Any(pending => pending.Kind == kind && pending.About.Name == resource);
+
+    /// <summary>Ends a deletion whose name now belongs to a new object.</summary>
+    protected static JobStep.Fail Spare(Job job, string name)
+    {
+        job.Situation = "";
+        return new JobStep.Fail($"{name} has been declared again, so it is left alone.", JobFailureKind.Conflict);
+    }
+
     protected static void RememberNodes(Job job, GetStatusResponse status)
     {
         foreach (var node in status.Nodes.Where(one => one.Name != job.Node && one.Since is not null))

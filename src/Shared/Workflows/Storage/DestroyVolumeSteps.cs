@@ -20,7 +20,7 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
         {
             JobPhase.Checking => Check(VolumeDestruction.Of(storage, Volume), declared),
             JobPhase.Declaring when isOriginal => await DeleteAsync(VolumeDestruction.Of(storage, Volume)),
-            _ when declared is not null => Spare(),
+            _ when declared is not null => Spare(job, Volume),
             JobPhase.Declaring => new JobStep.Enter(JobPhase.Settling),
             JobPhase.Settling =>
                 StepAfter($"Stopping {Volume}", await calls.WaitAsync(Stopped)) ?? new JobStep.Enter(JobPhase.Writing),
@@ -52,12 +52,6 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
         destruction.RequireStoppable();
         await calls.DeleteAsync(destruction.Objects);
         return new JobStep.Enter(JobPhase.Settling);
-    }
-
-    private JobStep.Fail Spare()
-    {
-        job.Situation = "";
-        return new JobStep.Fail($"{Volume} has been declared again, so it is left alone.", JobFailureKind.Conflict);
     }
 
     private async Task<JobStep> DestroyAsync(Pool pool)

@@ -26,12 +26,6 @@ internal sealed class VmListCommand : ClusterCommand
             "Reading", (via, options) => new GuestService.GuestServiceClient(via).ListGuestsAsync(new(), options),
             cancellation);
 
-    /// <summary>Asks the core for one guest.</summary>
-    /// <exception cref="CommandFailure">There is none of that name.</exception>
-    public static async Task<Guest> FindAsync(CommandSession session, string name, CancellationToken cancellation) =>
-        (await ListAsync(session, cancellation)).Guests.FirstOrDefault(one => one.Name == name)
-        ?? throw new CommandFailure(ExitCodes.NotFound, $"There is no guest named '{name}'.", "See 'mkctl vm list'.");
-
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {

@@ -67,8 +67,10 @@ internal sealed class VmPowerCommand : ClusterCommand
     }
 
     private static async Task<Guest> FindAsync(CommandSession session, string name, CancellationToken cancellation) =>
-        await VmListCommand.FindAsync(session, name, cancellation) switch
+        (await VmListCommand.ListAsync(session, cancellation)).Guests.FirstOrDefault(one => one.Name == name) switch
         {
+            null => throw new CommandFailure(
+                ExitCodes.NotFound, $"There is no guest named '{name}'.", "See 'mkctl vm list'."),
             { Node: "" } => throw new CommandFailure(
                 ExitCodes.Refused, $"{name} is not running.", $"See 'mkctl why {name}'."),
             var guest => guest,

@@ -3,6 +3,7 @@ using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Postgres;
 
@@ -12,10 +13,7 @@ internal static class DatabaseCalls
     /// <summary>Returns the gateway of a database, also of one with its own configuration.</summary>
     public static ResourceStatus Find(GetStatusResponse status, string name) =>
         status.Resources.FirstOrDefault(one => one.Name == name && one.Agent == Databases.GatewayAgent)
-        ?? throw NotFound(name);
-
-    public static CommandFailure NotFound(string name) =>
-        new(ExitCodes.NotFound, $"No database is named '{name}'.", "See 'mkctl status'.");
+        ?? throw DatabaseMembers.NotFound(name);
 
     /// <exception cref="CommandFailure">The gateway refuses.</exception>
     public static async Task<InstructResourceResponse> InstructAsync(

@@ -3,6 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Model;
 using Microkernel.V1;
+using Microkernel.Workflows;
 
 namespace Microkernel.Cli.Commands.Postgres;
 
@@ -32,7 +33,7 @@ internal sealed class PostgresResetCommand : ClusterCommand
         var gateway = DatabaseCalls.Find(status, name);
         if (!gateway.IsDatabase())
         {
-            throw DatabaseCalls.NotFound(name);
+            throw DatabaseMembers.NotFound(name);
         }
 
         if (status.Resources.Any(one => one.Name == $"{name}-patroni" && one.Instances.Count > 0))
