@@ -124,8 +124,8 @@ const reads =
 /** What each role may call besides those, as far as the tests need it. */
 const granted = {
   viewer: /\/(ListFencings|GetDrill|ListJobs|WatchJob)$/,
-  "resource-restarter": /\/Restart$/,
-  "resource-operator": /\/(Restart|Apply)$/,
+  "resource-restarter": /\/(Restart|StartJob|CancelJob|ListJobs|WatchJob)$/,
+  "resource-operator": /\/(Restart|Apply|StartJob|CancelJob|ListJobs|WatchJob)$/,
 };
 
 export const methodsOf = (role) => [...methods.keys()].filter((name) => !granted[role] || reads.test(name) || granted[role].test(name));

@@ -142,7 +142,7 @@ public sealed class DatabaseRestartTests
 
     [Theory]
     [InlineData(StatusCode.InvalidArgument, "restart b, switch to b")]
-    [InlineData(StatusCode.PermissionDenied, "restart all of pg")]
+    [InlineData(StatusCode.PermissionDenied, "")]
     [InlineData(StatusCode.FailedPrecondition, "")]
     public async Task Command_WhoseJobIsRefused_TakesTheStepsItselfOnlyIfTheCoreLacksThatJob(
         StatusCode code, string effects)

@@ -1,6 +1,8 @@
 using Grpc.Core;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Jobs;
+using Microkernel.Api.Security;
+using Microkernel.Manifests;
 using Microkernel.V1;
 using Role = Microkernel.Security.Identities.Role;
 
@@ -21,9 +23,32 @@ public class JobPolicyTests
     [InlineData("repairArray", StatusCode.PermissionDenied)]
     public void Operator_MayStartOnlyTheJobsWhoseStepsTheRoleAllows(string work, StatusCode? code)
     {
-        var refusal = Record.Exception(() => JobPolicy.Authorize(Operator, Spec($"'{work}': {{}}")));
+        var refusal = Record.Exception(() => JobPolicy.Authorize(Operator, null, Spec($"'{work}': {{}}")));
 
         Assert.Equal(code, ((RpcException?)refusal)?.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("'restartDatabase': { 'database': 'shop' }", true)]
+    [InlineData("'restartDatabase': { 'database': 'mail' }", false)]
+    [InlineData("'deleteDatabase': { 'database': 'shop' }", false)]
+    [InlineData("'resolvePool': { 'pool': 'shop' }", false)]
+    [InlineData("'rebalance': {}", false)]
+    public void Team_StartsAndSees_OnlyTheRestartsOfItsOwnDatabases(string work, bool isAllowed)
+    {
+        var declared = ManifestReader.Read(
+            """
+            { kind: Resource, metadata: { name: shop, labels: { team: shop } }, spec: { agent: 'etcd:gateway' } }
+            ---
+            { kind: Resource, metadata: { name: mail }, spec: { agent: 'etcd:gateway' } }
+            """);
+        var caller = new Caller(Role.ResourceRestarter, "deploy", "", "local");
+        var scope = new ResourceScope(caller.Name, "team=shop", declared.Select(one => one.Object), caller.Role);
+
+        var refusal = Record.Exception(() => JobPolicy.Authorize(caller, scope, Spec(work)));
+
+        Assert.Equal(isAllowed ? null : StatusCode.PermissionDenied, ((RpcException?)refusal)?.StatusCode);
+        Assert.Equal(isAllowed, JobPolicy.IsVisible(scope, new Job { Spec = Spec(work) }));
     }
 
     [Theory]

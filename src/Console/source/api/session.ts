@@ -3,6 +3,7 @@ import type { DescMethod } from "@bufbuild/protobuf";
 import { Code, ConnectError } from "@connectrpc/connect";
 import { signal } from "@preact/signals";
 import type { GetCallerResponse } from "../../generated/microkernel/v1/identity_pb.js";
+import { JobService } from "../../generated/microkernel/v1/job_pb.js";
 import { ObjectService } from "../../generated/microkernel/v1/object_service_pb.js";
 import { identity } from "./clients";
 import { pause } from "./connection";
@@ -22,15 +23,20 @@ export const session = signal<Session>({ state: "starting" });
 
 const hasRole = (role: string): boolean => session.value.state === "in" && session.value.caller.role === role;
 
+/** The roles that are limited to resources with certain labels. */
+export const teamRoles = ["resource-restarter", "resource-operator"];
+
+const limitedForTeams: DescMethod[] = [ObjectService.method.apply, JobService.method.startJob, JobService.method.cancelJob];
+
 export const isAdmin = (): boolean => hasRole("admin");
 
 /**
  * Whether the caller's role may make a call: what it may not is not offered.
- * @param onlyStartsOrStops A resource-operator may call Apply for nothing else.
+ * @param isForTeams The roles with labels may use `Apply` only to start and stop, and jobs only to restart a database.
  */
-export function may(method: DescMethod, onlyStartsOrStops = false): boolean {
+export function may(method: DescMethod, isForTeams = false): boolean {
   const now = session.value;
-  const isBeyondRole = method === ObjectService.method.apply && hasRole("resource-operator") && !onlyStartsOrStops;
+  const isBeyondRole = limitedForTeams.includes(method) && teamRoles.some(hasRole) && !isForTeams;
   return now.state === "in" && now.caller.methods.includes(`${method.parent.typeName}/${method.name}`) && !isBeyondRole;
 }
 

@@ -5,7 +5,7 @@ import { Menu } from "./Menu";
 import { asksFirst, isDangerous, perform, type Action, type Offer, type Opener } from "./question";
 
 function isPermitted(offer: Offer): boolean {
-  if ("run" in offer) return may(offer.needs, offer.onlyStartsOrStops) && (!offer.isForAdmins || isAdmin());
+  if ("run" in offer) return may(offer.needs, offer.isForTeams) && (!offer.isForAdmins || isAdmin());
   return !offer.needs || may(offer.needs);
 }
 

@@ -12,8 +12,8 @@ export interface Action {
   needs: DescMethod;
   /** Whether only an administrator may make the call in this way. */
   isForAdmins?: boolean;
-  /** Whether it changes nothing but `targetRole`. */
-  onlyStartsOrStops?: boolean;
+  /** Whether the roles with labels may make the call in this way. */
+  isForTeams?: boolean;
   /** Asked first; without it a click is enough. */
   question?: Question;
   /** Does it, with what was chosen or entered, and says so in a sentence. */

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { IdentityService, type CertificateInfo, type TokenInfo } from "../../generated/microkernel/v1/identity_pb.js";
 import { identity } from "../api/clients";
 import { wordsFor } from "../api/failures";
+import { teamRoles } from "../api/session";
 import { isChangeable } from "../api/status";
 import { useAnswer } from "../api/useAnswer";
 import { Answered, PageHeading, Panel } from "../components/Page";
@@ -18,8 +19,6 @@ const roles = {
   operator: "operator: moves and fences",
   admin: "admin: changes everything",
 };
-
-const rolesWithLabels = ["resource-restarter", "resource-operator"];
 
 const lifetimes = [
   [8, "8 hours"],
@@ -146,7 +145,7 @@ function NewToken() {
             ))}
           </select>
         </label>
-        {rolesWithLabels.includes(role) && (
+        {teamRoles.includes(role) && (
           <label>
             Labels
             <input class="short" name="selector" required placeholder="team=shop" autocomplete="off" />

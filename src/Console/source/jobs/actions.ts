@@ -48,6 +48,7 @@ export const jobOffers = (job: Job): Action[] =>
           label: "Cancel the job",
           needs: JobService.method.cancelJob,
           isForAdmins: !forOperators.includes(job.spec?.work.case),
+          isForTeams: true,
           question: {
             title: `Cancel job ${job.id}?`,
             text: [`${titleOf(job.spec)}: a step that is under way is completed, and nothing is undone.`],

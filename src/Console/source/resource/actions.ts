@@ -33,7 +33,7 @@ export const cleanUp = (names: readonly string[]): Action => ({
   },
 });
 
-const forTeams = (action: Action): Action => ({ ...action, onlyStartsOrStops: true });
+const forTeams = (action: Action): Action => ({ ...action, isForTeams: true });
 
 const stop = (wholes: readonly Whole[]) =>
   changing(

@@ -1,10 +1,8 @@
 // Restarts. A job restarts the members of a database in turn; all else is stopped and started again by one call.
-import { JobService } from "../../generated/microkernel/v1/job_pb.js";
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { operations } from "../api/clients";
 import { wordsFor } from "../api/failures";
-import { may } from "../api/session";
 import { resources } from "../api/status";
 import { go } from "../app/route";
 import type { Action } from "../components/question";
@@ -12,8 +10,6 @@ import { some } from "../components/words";
 import { follow, startJob } from "../jobs/actions";
 import { isDatabase } from "./database";
 import { alone, type Whole } from "./whole";
-
-const mayStartJobs = (): boolean => may(JobService.method.startJob);
 
 const inTurn = ({ name }: ResourceStatus): string =>
   `A job restarts the replicas of ${name} and then switches over, so that clients are interrupted once. It fails if a member does not answer.`;
@@ -27,10 +23,7 @@ function outageOf({ name, instances }: ResourceStatus): string | undefined {
 
 function stoppedTogether(members: readonly ResourceStatus[]): string[] {
   const names = new Set(members.flatMap((one) => (one.database && (one.cloned || isDatabase(one)) ? [one.database.name] : [])));
-  const advice = mayStartJobs()
-    ? "Restart the database instead to have them restart in turn."
-    : "Only an operator may restart them in turn.";
-  return [...names].map((name) => `All members of ${name} stop together. ${advice}`);
+  return [...names].map((name) => `All members of ${name} stop together. Restart the database instead to have them restart in turn.`);
 }
 
 /** Starts a job for each database. `done` says what has happened before, which a failure must not hide. */
@@ -47,7 +40,7 @@ async function startJobs(databases: readonly ResourceStatus[], done: string[]): 
 }
 
 export function restart(wholes: readonly Whole[]): Action {
-  const databases = mayStartJobs() ? wholes.flatMap(({ kind, members }) => (kind === "resource" ? members.filter(isDatabase) : [])) : [];
+  const databases = wholes.flatMap(({ kind, members }) => (kind === "resource" ? members.filter(isDatabase) : []));
   const isLeftToJob = ({ members }: Whole): boolean =>
     members.every(({ database }) => databases.some(({ name }) => name === database?.name));
   const others = wholes.filter((whole) => !isLeftToJob(whole));
@@ -81,5 +74,5 @@ export function restart(wholes: readonly Whole[]): Action {
 export function restartFromPart({ members }: Whole): Action[] {
   const name = members.find((one) => one.database && !isDatabase(one))?.database?.name;
   const database = resources.value.find((one) => one.name === name && one.nodes.length > 0);
-  return database && mayStartJobs() ? [{ ...restart([alone(database)]), label: "Restart the database" }] : [];
+  return database ? [{ ...restart([alone(database)]), label: "Restart the database" }] : [];
 }

@@ -23,7 +23,7 @@ for (const [what, role, begin, words, jobs, plain] of [
     ["web"],
   ],
   ["Patroni alone", "admin", at("pg-patroni", "Restart"), /All members of pg stop together/, [], ["pg-patroni"]],
-  ["the database", "resource-operator", at("pg", "Restart"), /All members of pg stop together. Only an operator/, [], ["pg"]],
+  ["the database", "resource-operator", at("pg", "Restart"), /restarts the replicas of pg/, [restart], []],
 ]) {
   test(`the role ${role} restarts ${what}`, () => {
     const world = workshop({ role });

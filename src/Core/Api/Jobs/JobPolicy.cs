@@ -1,5 +1,6 @@
 using Grpc.Core;
 using Microkernel.Api.Audit;
+using Microkernel.Api.Security;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -15,8 +16,10 @@ internal static class JobPolicy
     private const int TimeoutSecondsMax = 365 * 24 * 3600;
 
     /// <summary>The sidecar acts as an admin, so the caller needs the role that the job's steps would need.</summary>
-    public static void Authorize(Caller caller, JobSpec spec)
+    public static void Authorize(Caller caller, ResourceScope? scope, JobSpec spec)
     {
+        scope?.Require(
+            spec.RestartDatabase?.Database ?? throw CallErrors.Denied($"{caller.Name} may only restart a database"));
         var isForOperators =
             spec is { Rebalance: not null } or { RestartDatabase: not null } or { ResolvePool: not null };
         if (!isForOperators && caller.Role != Role.Admin)
@@ -82,6 +85,9 @@ internal static class JobPolicy
                 $"the version on {outdated} has no job to {spec.Title()}: finish the upgrade, or use mkctl"));
         }
     }
+
+    public static bool IsVisible(ResourceScope? scope, Job job) =>
+        scope is null || (job.Spec.RestartDatabase is { } restart && scope.Has(restart.Database));
 
     public static Job ShownTo(Caller caller, Job job) =>
         caller.Role == Role.Admin && job.State == JobState.Running ? job : WithoutArguments(job);

@@ -2,6 +2,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
+using Microkernel.Api.Security;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -23,7 +24,7 @@ internal sealed class JobServiceImpl(
         var caller = Caller.Of(context);
         var ct = context.CancellationToken;
         JobPolicy.Validate(request.Spec);
-        JobPolicy.Authorize(caller, request.Spec);
+        JobPolicy.Authorize(caller, ResourceScope.Of(caller, tracker.Current), request.Spec);
         while (true)
         {
             var snapshot = await ReadAsync(ct);
@@ -55,9 +56,10 @@ internal sealed class JobServiceImpl(
     public override async Task<ListJobsResponse> ListJobs(ListJobsRequest request, ServerCallContext context)
     {
         var snapshot = await ReadAsync(context.CancellationToken);
+        var caller = Caller.Of(context);
         return new ListJobsResponse
         {
-            Jobs = { StoredJobs.Of(snapshot).Select(job => JobPolicy.ShownTo(Caller.Of(context), vault.Open(job))) },
+            Jobs = { VisibleTo(caller, snapshot).Select(job => JobPolicy.ShownTo(caller, vault.Open(job))) },
             Runner = StoredJobs.Runner(snapshot) ?? "",
         };
     }
@@ -65,13 +67,14 @@ internal sealed class JobServiceImpl(
     public override async Task WatchJob(
         WatchJobRequest request, IServerStreamWriter<WatchJobResponse> responseStream, ServerCallContext context)
     {
+        var caller = Caller.Of(context);
         var ct = context.CancellationToken;
         try
         {
             var snapshot = await ReadAsync(ct);
             while (true)
             {
-                var job = JobPolicy.ShownTo(Caller.Of(context), Find(snapshot, request.Id));
+                var job = JobPolicy.ShownTo(caller, Find(caller, snapshot, request.Id));
                 await responseStream.SendAsync(new WatchJobResponse { Job = job }, ct);
                 if (job.State != JobState.Running)
                 {
@@ -94,8 +97,8 @@ internal sealed class JobServiceImpl(
         while (true)
         {
             var snapshot = await ReadAsync(ct);
-            var job = Find(snapshot, request.Id);
-            JobPolicy.Authorize(caller, job.Spec);
+            var job = Find(caller, snapshot, request.Id);
+            JobPolicy.Authorize(caller, ResourceScope.Of(caller, snapshot), job.Spec);
             if (job.State != JobState.Running)
             {
                 return new CancelJobResponse { Job = JobPolicy.ShownTo(caller, job) };
@@ -113,7 +116,8 @@ internal sealed class JobServiceImpl(
         var ct = context.CancellationToken;
         JobPolicy.Validate(job.Spec);
         var snapshot = await ReadAsync(ct);
-        var isCurrent = Find(snapshot, job.Id).State == JobState.Running && !HasChanged(snapshot, job);
+        var isCurrent = Find(Caller.Of(context), snapshot, job.Id).State == JobState.Running
+            && !HasChanged(snapshot, job);
         return isCurrent && await TryWriteAsync(snapshot, job, new Transaction(), ct)
             ? new UpdateJobResponse()
             : throw CallErrors.Aborted($"job {job.Id} has changed since it was read");
@@ -122,8 +126,14 @@ internal sealed class JobServiceImpl(
     private static bool HasChanged(ClusterSnapshot now, Job job) =>
         now.RowsOf(ApiTables.Jobs).RevisionOf($"{job.Id}") != job.Revision || now.History.Id != job.History;
 
-    private Job Find(ClusterSnapshot snapshot, uint id) => vault.Open(
-        StoredJobs.Of(snapshot).Find(job => job.Id == id) ?? throw CallErrors.NotFound($"there is no job {id}"));
+    private static List<Job> VisibleTo(Caller caller, ClusterSnapshot snapshot)
+    {
+        var scope = ResourceScope.Of(caller, snapshot);
+        return StoredJobs.Of(snapshot).FindAll(job => JobPolicy.IsVisible(scope, job));
+    }
+
+    private Job Find(Caller caller, ClusterSnapshot snapshot, uint id) => vault.Open(
+        VisibleTo(caller, snapshot).Find(job => job.Id == id) ?? throw CallErrors.NotFound($"there is no job {id}"));
 
     /// <summary>Until the leader has named the new history, the jobs of a backup would seem to be running.</summary>
     private async Task<ClusterSnapshot> ReadAsync(CancellationToken ct)

@@ -77,10 +77,10 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.DrillService/GetHostCommand", Administer | Nodes),
 
         // JobPolicy asks for the role that a job's steps need. The steps are in the audit trail, their progress is not.
-        new("/microkernel.v1.JobService/StartJob", Operate, Changes: true),
-        new("/microkernel.v1.JobService/CancelJob", Operate, Changes: true),
-        new("/microkernel.v1.JobService/ListJobs", View),
-        new("/microkernel.v1.JobService/WatchJob", View),
+        new("/microkernel.v1.JobService/StartJob", Operate | Scoped, Changes: true),
+        new("/microkernel.v1.JobService/CancelJob", Operate | Scoped, Changes: true),
+        new("/microkernel.v1.JobService/ListJobs", View | Scoped),
+        new("/microkernel.v1.JobService/WatchJob", View | Scoped),
         new("/microkernel.v1.JobService/UpdateJob", Administer),
 
         // What drivers on the caller's node have in common with their peers. There is too much of it for the audit

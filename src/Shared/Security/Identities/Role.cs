@@ -16,9 +16,9 @@ public enum Role
     Viewer = 1,
 
     /// <summary>
-    /// Does the daily work, such as moves, standby, fencing and clean-up, but declares nothing. The only job that it
-    /// may start or cancel is a rebalancing. It may not use the commands of <c>InstructResource</c> whose names begin
-    /// with <c>admin-</c>. The core that is called checks this, so upgrade all cores before you create a pool.
+    /// Does the daily work, such as moves, standby, fencing and clean-up, but declares nothing. It may start and cancel
+    /// the jobs that rebalance, restart a database or resolve a pool. It may not use the commands of
+    /// <c>InstructResource</c> whose names begin with <c>admin-</c>.
     /// </summary>
     Operator = 2,
 
@@ -36,7 +36,8 @@ public enum Role
 
     /// <summary>
     /// Sees the configuration and the status, and the events, history and incidents of the resources with its labels.
-    /// It can use <c>Restart</c> and <c>Apply</c> only on those, and can change only <c>targetRole</c>.
+    /// It can use <c>Restart</c> and <c>Apply</c> only on those, and can change only <c>targetRole</c>. The only
+    /// jobs that it sees, starts and cancels are the restarts of its databases.
     /// </summary>
     ResourceOperator = 32,
 

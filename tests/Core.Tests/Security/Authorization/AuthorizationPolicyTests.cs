@@ -63,6 +63,7 @@ public sealed class AuthorizationPolicyTests
     public void ResourceOperator_CallsThatChangeSomething_AreThoseThatItsScopeChecksAndItsOwnAccess() => Assert.Equal(
         [
             "/microkernel.v1.IdentityService/RenewCertificate", "/microkernel.v1.IdentityService/SignOut",
+            "/microkernel.v1.JobService/CancelJob", "/microkernel.v1.JobService/StartJob",
             "/microkernel.v1.ObjectService/Apply", "/microkernel.v1.OperationService/Restart",
         ],
         AuthorizationPolicy.Methods.Where(
@@ -83,7 +84,7 @@ public sealed class AuthorizationPolicyTests
     [InlineData("IncidentService/ListIncidents", true)]
     [InlineData("HistoryService/ListHistory", true)]
     [InlineData("FencingService/ListFencings", false)]
-    [InlineData("JobService/ListJobs", false)]
+    [InlineData("JobService/ListJobs", true)]
     [InlineData("AuditService/ListAudit", false)]
     public void ResourceOperator_ReadsWhatTheConsoleNeeds_AndNoPastThatIsNotFiltered(string method, bool allowed) =>
         Assert.Equal(allowed, AuthorizationPolicy.Find($"/microkernel.v1.{method}")!.Allows(Role.ResourceOperator));

@@ -67,10 +67,8 @@ internal sealed class RestartCommand : ClusterCommand
 
         foreach (var database in databases)
         {
-            if (!await TryRestartDatabaseAsync(session, database.Name, cancellation))
-            {
-                together.Add(database.Name);
-            }
+            await new JobClient(session).RunAsync(
+                new() { RestartDatabase = new() { Database = database.Name } }, cancellation);
         }
 
         if (together.Count > 0)
@@ -127,21 +125,6 @@ internal sealed class RestartCommand : ClusterCommand
             throw new CommandFailure(
                 ExitCodes.Refused, $"Restarting {string.Join(", ", names)} is not possible now; nothing was changed.",
                 "Fix what is named above and repeat.", obstacles);
-        }
-    }
-
-    private static async Task<bool> TryRestartDatabaseAsync(
-        CommandSession session, string name, CancellationToken cancellation)
-    {
-        try
-        {
-            await new JobClient(session).RunAsync(new() { RestartDatabase = new() { Database = name } }, cancellation);
-            return true;
-        }
-        catch (CommandFailure e) when (e.IsDenied)
-        {
-            session.Remark($"note: only an operator may restart the members of {name} in turn, so they stop together.");
-            return false;
         }
     }
 
