@@ -1,4 +1,5 @@
 """The databases of samples/databases: how each is set up, and how a host shows its role without asking the cluster."""
+import browser
 from lab import ROOT, Failure, each, until
 
 SAMPLES = ROOT / "samples/databases"
@@ -178,6 +179,15 @@ class PatroniAdopted(Patroni):
         pass
 
 
+class PatroniConsole(Patroni):
+    """Made by the console's wizard."""
+    name = "patroni"
+
+    def declare(self):
+        browser.install_console(self.cluster.hosts)
+        return browser.play(self, "create")
+
+
 class PatroniUpgraded(Patroni):
     name = "patroni"
     release = "0729c8b6"
@@ -253,4 +263,5 @@ ALL = {kind.__name__.lower(): kind for kind in [Paf, Patroni, Galera, Redis, Mar
 ALL["patroni-sample"] = PatroniSample
 ALL["patroni-small-disks"] = PatroniSmallDisks
 ALL["patroni-adopted"] = PatroniAdopted
+ALL["patroni-console"] = PatroniConsole
 ALL["patroni-upgraded"] = PatroniUpgraded

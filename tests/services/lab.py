@@ -88,17 +88,24 @@ class Host:
         self.power("on")
         until(f"{self} to boot", lambda: self.succeeds("systemctl is-active lab-network"))
 
-    def enter(self):
-        """Returns the words that run a command on this host."""
+    def find_first_process(self):
         if not Path(f"/proc/{self.first_process}").exists():
             in_site = self.power("pid")
             found = [ids[0] for ids in descendants((FOLDER / "pid").read_text()) if ids[1:2] == [in_site]]
             if not found:
                 raise Failure(f"{self} is off")
             self.first_process = found[0]
+        return self.first_process
+
+    def enter(self):
+        """Returns the words that run a command on this host."""
         own_root = [] if self.name == "client" else ["--user", "--cgroup"]
-        return ["nsenter", f"--target={self.first_process}", "--net", "--pid", "--mount", "--uts", "--ipc", *own_root,
-                "env", "-i", PATH, "HOME=/root", "LANG=C.UTF-8"]
+        return ["nsenter", f"--target={self.find_first_process()}", "--net", "--pid", "--mount", "--uts", "--ipc",
+                *own_root, "env", "-i", PATH, "HOME=/root", "LANG=C.UTF-8"]
+
+    def enter_network(self):
+        """Returns the words that run a program of this machine with this host's addresses."""
+        return ["nsenter", f"--target={self.find_first_process()}", "--net"]
 
     def run(self, script, text=""):
         """Runs commands up to the first that fails, with `text` as their input, and returns their output."""

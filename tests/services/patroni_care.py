@@ -3,6 +3,7 @@ import json
 import re
 import subprocess
 import time
+from contextlib import contextmanager
 
 from databases import PASSWORD, PRIMARY
 from lab import FOLDER, ROOT, each, offer_packages, until
@@ -88,14 +89,23 @@ class CareTrial(PatroniTrial):
         self.await_writes()
         expect(self.interruptions(first) == 1, f"{self.interruptions(first)} interruptions")
 
+    def jobs(self):
+        return json.loads(self.cluster.run("mkctl job list -o json")).get("jobs", [])
+
     def last_job(self):
-        return json.loads(self.cluster.run("mkctl job list -o json"))["jobs"][-1]
+        return self.jobs()[-1]
 
     def restart_for(self, setting, value):
+        with self.pending(setting, value):
+            self.cluster.run("mkctl restart patroni")
+
+    @contextmanager
+    def pending(self, setting, value):
+        """The block restarts the database, which must apply the setting everywhere with one interruption."""
         self.cluster.run(f"{self.database.patronictl} edit-config --force -p {setting}={value}")
         self.await_status("restart pending")
         first = self.last_number()
-        self.cluster.run("mkctl restart patroni")
+        yield
         values = each(self.hosts, lambda host: self.ask(host, f"show {setting}"))
         expect(values == [str(value)] * len(values), f"{setting} is {values}")
         self.await_writes()

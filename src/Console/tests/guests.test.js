@@ -1,16 +1,7 @@
 // From two empty disks to a guest that migrates, on the virtual machines of GuestTests. DISK and IMAGE are paths on them.
 import { test } from "node:test";
 import { go, picture } from "./browser.js";
-import { button, choose, confirm, fill, main, open, page, panel, stands } from "./real.js";
-
-async function create(recipe, values) {
-  await go(page, `#/add/${recipe}`);
-  await fill(values);
-  await main().getByText(`Resource/${values.Name} is new`).waitFor();
-  await picture(page, `wizard-${recipe}`);
-  await button(`Create ${values.Name}`).click();
-  await main().getByText(`${values.Name} is created`).waitFor();
-}
+import { choose, confirm, create, main, open, page, panel, stands } from "./real.js";
 
 test("a pool and a guest are created, and the guest is moved", async () => {
   page.setDefaultTimeout(600_000);

@@ -1,23 +1,25 @@
 // The real cluster of the end-to-end tests, or of `make up`. CONSOLE_PORTS says which port of loopback leads to each node, as
-// "vapp1=17401,vapp2=17402,witness=17403"; CONSOLE_ADMIN, CONSOLE_OPERATOR and CONSOLE_VIEWER are tokens.
+// "vapp1=17401,vapp2=17402,witness=17403"; CONSOLE_ADMIN, CONSOLE_OPERATOR and CONSOLE_VIEWER are tokens. For a browser inside
+// a lab, CONSOLE_HOST is the address to use instead of loopback.
 import { after, before } from "node:test";
-import { go, openBrowser, openPage, signIn } from "./browser.js";
+import { go, openBrowser, openPage, picture, signIn } from "./browser.js";
 
 export const { CONSOLE_ADMIN: admin, CONSOLE_OPERATOR: operator, CONSOLE_VIEWER: viewer } = process.env;
-const ports = Object.fromEntries(process.env.CONSOLE_PORTS.split(",").map((one) => one.split("=")));
+const { CONSOLE_HOST: host } = process.env;
+export const ports = Object.fromEntries(process.env.CONSOLE_PORTS.split(",").map((one) => one.split("=")));
 
 let browser;
 /** The administrator's page, which the witness serves. */
 export let page;
 
 before(async () => {
-  browser = await openBrowser(ports);
+  browser = await openBrowser(host ? null : ports);
   page = await pageOf(admin);
 });
 after(() => browser.close());
 
-export async function pageOf(token, node = "witness" in ports ? "witness" : Object.keys(ports)[0]) {
-  const opened = await openPage(browser, `https://127.0.0.1:${ports[node]}/`);
+export async function pageOf(token, node = "witness" in ports ? "witness" : Object.keys(ports)[0], within = browser) {
+  const opened = await openPage(within, `https://${host ?? "127.0.0.1"}:${ports[node]}/`);
   if (token) {
     await signIn(opened, token);
     await opened.getByText(`live from ${node}`).waitFor();
@@ -71,6 +73,25 @@ export async function apply() {
     .getByRole("button", { name: /^(Apply|Create)/ })
     .click();
   await panel("Review").waitFor({ state: "detached" });
+}
+
+/** Fills in a form of the wizard, and creates what it describes. */
+export async function create(recipe, values, kind = "Resource") {
+  await go(page, `#/add/${recipe}`);
+  await fill(values);
+  await main().getByText(`${kind}/${values.Name} is new`).waitFor();
+  await picture(page, `wizard-${recipe}`);
+  await button(`Create ${values.Name}`).click();
+  await main().getByText(`${values.Name} is created`).waitFor();
+}
+
+/** Waits on the page of a job until that has ended, and returns what the page says. */
+export async function outcomeOfJob() {
+  await panel("State")
+    .getByRole("status")
+    .getByText(/succeeded|failed|cancelled/)
+    .waitFor();
+  return main().innerText();
 }
 
 /** Waits until the list of resources shows one in a state, and returns where it runs. */

@@ -4,15 +4,7 @@ import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { go, picture } from "./browser.js";
 import { answer, confirm, dialogOf, press, pressAt, submitOf } from "./dialogs.js";
-import { admin, main, page, pageOf, panel } from "./real.js";
-
-async function outcomeOfJob() {
-  await panel("State")
-    .getByRole("status")
-    .getByText(/succeeded|failed|cancelled/)
-    .waitFor();
-  return main().innerText();
-}
+import { admin, outcomeOfJob, page, pageOf, panel } from "./real.js";
 
 const operations = {
   signal: async () => {
