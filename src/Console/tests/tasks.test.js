@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { create, toBinary } from "@bufbuild/protobuf";
 import { FenceRequestSchema } from "../generated/microkernel/v1/operation_pb.js";
-import { checkAccess, go, picture, signIn } from "./browser.js";
+import { checkAccess, go, openBrowser, picture, signIn } from "./browser.js";
 import {
   admin,
   apply,
@@ -18,6 +18,7 @@ import {
   page,
   pageOf,
   panel,
+  ports,
   row,
   stands,
   viewer,
@@ -140,7 +141,7 @@ function fenceByForce(node) {
   );
 }
 
-test("the node that serves a page is fenced: the loss is said before and stays on record, and that page goes on with another node", async () => {
+test("the node that serves a page is fenced: the loss is said before and stays on record, and that page goes on with another node", async (t) => {
   fenced = await place();
   await go(page, "#/new/Resource");
   await fill({ Name: "payroll", Agent: "ocf:heartbeat:Dummy" });
@@ -151,6 +152,9 @@ test("the node that serves a page is fenced: the loss is said before and stays o
   await confirm();
   await stands("payroll", "started", fenced);
   const served = await pageOf(admin, fenced);
+  const withoutNames = await openBrowser({ "10.1.4.1": ports.vapp1, "10.1.4.2": ports.vapp2, "10.1.4.3": ports.witness });
+  t.after(() => withoutNames.close());
+  const byAddress = await pageOf(admin, fenced, withoutNames);
 
   await open("Nodes");
   await choose(fenced, `Fence ${fenced}`);
@@ -170,8 +174,13 @@ test("the node that serves a page is fenced: the loss is said before and stays o
   await open("Fencing");
   await panel("What was fenced").getByText("verified off").waitFor();
 
-  await served.getByText("so this page continues with").waitFor();
-  await served.getByRole("heading", { level: 1, name: "payroll is down" }).waitFor();
+  for (const [other, host] of [
+    [served, /^(vapp\d|witness):7400$/],
+    [byAddress, /^10\.1\.4\.\d:7400$/],
+  ]) {
+    await other.getByText("so this page continues with").getByRole("link", { name: host }).waitFor();
+    await other.getByRole("heading", { level: 1, name: "payroll is down" }).waitFor();
+  }
   await picture(served, "real-other-node");
   await served.context().close();
 });
