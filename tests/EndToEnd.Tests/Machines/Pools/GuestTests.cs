@@ -7,7 +7,7 @@ using Microkernel.EndToEnd.Topology;
 
 namespace Microkernel.EndToEnd.MachineTests.Pools;
 
-/// <summary>From two empty disks to a guest that migrates and fails over.</summary>
+/// <summary>From two empty disks to a guest that migrates and fails over, or to a disk served by iSCSI.</summary>
 public sealed class GuestTests : GuestTest
 {
     [Fact(Explicit = true)]
@@ -24,7 +24,35 @@ public sealed class GuestTests : GuestTest
         await ConsoleTests.BuildAsync();
         await FormAsync(ClusterPrograms.LibvirtDriver);
         await StartLibvirtAsync();
-        await PlayAsync();
+
+        await PlayAsync("guests", $"DISK={Data.Path}", $"IMAGE={LabPaths.OnHost(Image)}");
+
+        // A guest that was restarted would be "booted".
+        var state = await Cluster.RunAsync(await Cluster.WhereAsync("shop"), "virsh domstate --reason shop");
+        Assert.Matches(@"running \((migrated|unpaused)\)", state);
+    }
+
+    [Fact(Explicit = true)]
+    public async Task Browser_CreatesAnIscsiAppliance_ToWhichAnInitiatorWrites()
+    {
+        const string Target = "--mode node --targetname iqn.2026-01.invalid.microkernel:files --portal 10.1.4.150";
+        var leg = new DiskSpec("DATA", 36);
+        var initiators = string.Join(',', MachineStack.Both.Select(node => $"iqn.2026-01.org.example:host-{node}"));
+        await ConsoleTests.BuildAsync();
+        await FormAsync(new MachineSpec(leg), ClusterPrograms.IscsiDriver, ClusterPrograms.MdDriver);
+        await Cluster.RunOnBothAsync("modprobe iscsi_tcp && iscsid");
+
+        await PlayAsync("appliance", $"DISK={leg.Path}", $"INITIATORS={initiators}");
+
+        var server = await Cluster.WhereAsync("files-target");
+        await Cluster.RunAsync(MachineStack.Other(server), $"""
+            iscsiadm {Target} --op new
+            iscsiadm {Target} --login
+            until [ -e /dev/disk/by-path/*files-lun-1 ]; do sleep 1; done
+            echo written | dd of="$(echo /dev/disk/by-path/*files-lun-1)" bs=4096 oflag=direct conv=sync,nocreat,fsync
+            """);
+        var block = await Cluster.RunAsync(server, "dd if=/dev/md_files bs=4096 count=1 iflag=direct status=none");
+        Assert.StartsWith("written\n", block, StringComparison.Ordinal);
     }
 
     [Fact(Explicit = true)]
@@ -56,7 +84,7 @@ public sealed class GuestTests : GuestTest
         await ReturnsToThatHostAsync();
     }
 
-    private async Task PlayAsync()
+    private async Task PlayAsync(string file, params string[] variables)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(Cancellation);
         var port = TestPorts.Reserve();
@@ -65,12 +93,8 @@ public sealed class GuestTests : GuestTest
         var token = await MkctlAsync("token create --role admin --name browser --output name");
 
         await ConsoleTests.PlayAsync(
-            "guests", $"CONSOLE_PORTS=witness={port}", $"CONSOLE_ADMIN={token.Trim()}", $"DISK={Data.Path}",
-            $"IMAGE={LabPaths.OnHost(Image)}");
+            file, [$"CONSOLE_PORTS=witness={port}", $"CONSOLE_ADMIN={token.Trim()}", .. variables]);
 
-        // A guest that was restarted would be "booted".
-        var state = await Cluster.RunAsync(await Cluster.WhereAsync("shop"), "virsh domstate --reason shop");
-        Assert.Matches(@"running \((migrated|unpaused)\)", state);
         await end.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => proxy);
     }
