@@ -11,6 +11,7 @@ from patroni_trial import PatroniTrial
 from trial import expect
 
 PAGE = ROOT / "docs/operator-guide/postgresql.md"
+STARTED = "select pg_postmaster_start_time()"
 
 
 def blocks(heading):
@@ -26,7 +27,7 @@ class CareTrial(PatroniTrial):
              "put_back_older_copy", "recreate", "recreate_with_stale_copy", "recreate_with_damaged_copy",
              "recreate_with_missing_copy", "give_up_timeline_after_recreation", "cut_replica_in_copy",
              "cut_primary_in_copy", "reinstall", "point_in_time", "major_upgrade", "restart_without_client",
-             "recreate_after_deleting_manifests"]
+             "recreate_after_deleting_manifests", "mistype_setting", "cut_primary_in_restart"]
     planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "restart_without_client", "recreate"]
 
     def check_tls(self, primary, _):
@@ -88,6 +89,30 @@ class CareTrial(PatroniTrial):
         expect(self.database.holders() == [replica], "it has not switched over")
         self.await_writes()
         expect(self.interruptions(first) == 1, f"{self.interruptions(first)} interruptions")
+
+    def mistype_setting(self, primary, _):
+        """The replica cannot start with it, so the primary is not tried, however often the restart is repeated."""
+        started = self.ask(primary, STARTED)
+        self.cluster.run(f"{self.database.patronictl} edit-config --force -p shared_preload_libraries=missing")
+        self.await_status("restart pending")
+        for _ in range(2):
+            expect(not primary.succeeds("mkctl restart patroni --timeout 20s"), "the restart has succeeded")
+        expect(self.ask(primary, STARTED) == started, "the primary has restarted")
+        self.cluster.run(f"{self.database.patronictl} edit-config --force -p shared_preload_libraries=")
+
+    def cut_primary_in_restart(self, primary, replica):
+        """The replica's keeper reads the request only when the replica has become the primary."""
+        keeper = replica.run("pgrep -f '[k]eeper.py'")
+        replica.run(f"kill -STOP {keeper}; mkctl restart patroni >/dev/null 2>&1 &")
+        self.await_status("replica is being restarted")
+        self.boot_ends[primary].append("power cut")
+        primary.power("off")
+        until("the promotion", lambda: self.database.role(replica) == PRIMARY, pause=3)
+        started = self.ask(replica, STARTED)
+        replica.run(f"kill -CONT {keeper}")
+        self.bring_back(primary)
+        self.settle()
+        expect(self.ask(replica, STARTED) == started, "the only member has restarted")
 
     def jobs(self):
         return json.loads(self.cluster.run("mkctl job list -o json")).get("jobs", [])

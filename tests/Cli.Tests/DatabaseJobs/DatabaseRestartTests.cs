@@ -13,22 +13,59 @@ public sealed class DatabaseRestartTests
     private string Effects => string.Join(", ", _database.Effects);
 
     [Theory]
-    [InlineData(true, 0, "restart b, switch to b")]
-    [InlineData(true, 2, "restart b, restart a, restart b")]
-    [InlineData(true, 3, "restart b, restart a, restart b, restart b")]
-    [InlineData(true, 99, "restart b, restart a, restart b, restart b")]
-    [InlineData(false, 0, "restart a, restart b")]
-    public async Task Restart_WithOrWithoutALostRunnerAtEachStep_TakesEachTurnOnce(
-        bool hasSuccessor, int restartsNeeded, string effects)
+    [InlineData(0, "restart b, switch to b")]
+    [InlineData(2, "restart b, restart a, restart b")]
+    [InlineData(3, "restart b, restart a, restart b, restart b")]
+    [InlineData(99, "restart b, restart a, restart b, restart b")]
+    public async Task Restart_WithOrWithoutALostRunnerAtEachStep_TakesEachTurnOnce(int restartsNeeded, string effects)
     {
         foreach (var losesRunners in new[] { false, true })
         {
-            var database = new PretendedDatabase { HasSuccessor = hasSuccessor, RestartsNeeded = restartsNeeded };
+            var database = new PretendedDatabase { RestartsNeeded = restartsNeeded };
 
             var job = await database.RunAsync(Restart, losesRunners);
 
             Assert.Equal((JobState.Succeeded, effects), (job.State, string.Join(", ", database.Effects)));
         }
+    }
+
+    [Fact]
+    public async Task Restart_WhileNoReplicaCanTakeOver_BeginsWithTheReplica()
+    {
+        _database.HasSuccessor = false;
+        _database.AfterEffect = _ => _database.HasSuccessor = true;
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal((JobState.Succeeded, "restart b, switch to b"), (job.State, Effects));
+    }
+
+    [Fact]
+    public async Task Restart_OfAPrimaryWithoutAReplica_IsRefused()
+    {
+        _database.Distort = status =>
+        {
+            status.Resources[0].Nodes.RemoveAt(1);
+            status.Resources[0].Instances.RemoveAt(1);
+        };
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal((JobFailureKind.Refused, ""), (job.Failure?.Kind, Effects));
+    }
+
+    [Fact]
+    public async Task Restart_WhoseReplicaIsPromotedBeforeItsTurn_Ends()
+    {
+        _database.AfterEffect = _ =>
+        {
+            _database.Primary = "b";
+            _database.Distort = status => status.Nodes[1].Attributes["restarted:pg"] = "none";
+        };
+
+        var job = await _database.RunAsync(Restart);
+
+        Assert.Equal(JobFailureKind.Conflict, job.Failure.Kind);
     }
 
     [Fact]
@@ -114,6 +151,7 @@ public sealed class DatabaseRestartTests
     [Theory]
     [InlineData("restart pg", "restart b, switch to b", false)]
     [InlineData("restart web pg", "restart b, switch to b, restart all of web", false)]
+    [InlineData("restart pg pg-patroni", "restart b, switch to b", false)]
     [InlineData("restart pg --force", "restart all of pg", true)]
     [InlineData("restart pg-patroni", "restart all of pg-patroni", true)]
     [InlineData("restart pg --dry-run", "", false)]

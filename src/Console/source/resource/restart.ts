@@ -12,13 +12,12 @@ import { isDatabase } from "./database";
 import { alone, type Whole } from "./whole";
 
 const inTurn = ({ name }: ResourceStatus): string =>
-  `A job restarts the replicas of ${name} and then switches over, so that clients are interrupted once. It fails if a member does not answer.`;
+  `A job restarts the replicas of ${name} and then switches over, so that clients are interrupted once. Resources that depend on its address restart then. It fails if a member does not answer.`;
 
-/** Says why the job will fail or take a database down, where its status shows that already. */
-function outageOf({ name, instances }: ResourceStatus): string | undefined {
-  const hasSuccessor = instances.some(({ promoted, promotionScore = 0 }) => !promoted && promotionScore > 0);
+/** Says why the job will fail, where its status shows that already. */
+function obstacleOf({ name, instances }: ResourceStatus): string | undefined {
   if (!instances.some(({ promoted }) => promoted)) return `The restart fails unless ${name} has a primary by then.`;
-  return hasSuccessor ? undefined : `No replica can take over, so ${name} is down while its primary restarts.`;
+  return instances.some(({ promoted }) => !promoted) ? undefined : `The restart fails unless ${name} has a replica by then.`;
 }
 
 function stoppedTogether(members: readonly ResourceStatus[]): string[] {
@@ -52,12 +51,12 @@ export function restart(wholes: readonly Whole[]): Action {
     question: {
       title: `Restart ${some([...databases.map(({ name }) => name), ...request.resources], "resource")}?`,
       text: [
-        ...databases.filter((one) => !outageOf(one)).map(inTurn),
+        ...databases.filter((one) => !obstacleOf(one)).map(inTurn),
         ...(hasOthers
           ? [`Resources that depend on ${some(request.resources, "resource")} are stopped first, and started again afterwards.`]
           : []),
       ],
-      dangers: [...databases.flatMap((one) => outageOf(one) ?? []), ...stoppedTogether(others.flatMap(({ members }) => members))],
+      dangers: [...databases.flatMap((one) => obstacleOf(one) ?? []), ...stoppedTogether(others.flatMap(({ members }) => members))],
       ...(hasOthers && { suppose: () => ({ checked: { case: "checkedRestart", value: request } }) }),
     },
     run: async (_, { previewDigest }) => {

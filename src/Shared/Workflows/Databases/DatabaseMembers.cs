@@ -24,6 +24,7 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
         : null;
 
     private string? AgainstTurns => Primary is null ? "it has no primary"
+        : !Replicas.Any() ? "it has no replica"
         : Gateway.Nodes.FirstOrDefault(node => Status.LastRestartOf(Name, node) is null) is { } silent
             ? $"Patroni or its keeper does not answer on {silent}"
         : null;

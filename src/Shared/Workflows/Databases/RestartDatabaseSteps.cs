@@ -5,6 +5,7 @@ using Microkernel.V1;
 namespace Microkernel.Workflows;
 
 /// <summary>Restarts the members of a database in turn, so that its clients are interrupted once.</summary>
+/// <remarks>The primary is touched only when a replica has come back, so a bad setting never stops both.</remarks>
 internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
 {
     /// <summary>A replica learns of a lower limit from the WAL, which it may lack at its second restart.</summary>
@@ -51,15 +52,7 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         RememberNodes(job, status);
         Progress.Primary = members.Primary;
         Progress.Replicas.Add(members.Replicas);
-        Progress.HadSuccessor = members.Successor is not null;
         job.Situation = $"Some members may not have restarted; 'mkctl restart {Name}' begins again.";
-        return Progress.HadSuccessor ? BeginRound() : BeginInPlace("no replica could take over");
-    }
-
-    private JobStep.Enter BeginInPlace(string reason)
-    {
-        Note($"The primary restarts in place, because {reason}.");
-        Progress.Queue.Add(Progress.Primary);
         return BeginRound();
     }
 
@@ -101,15 +94,16 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
         var node = Progress.Queue[0];
         if (members.Status.LastRestartOf(Name, node) != RestartId)
         {
-            return new JobStep.Wait($"the member on {node} restarts; {members.Details}");
+            var hasFailedOver = members.Primary is { } primary && primary != Progress.Primary;
+            return hasFailedOver
+                ? PrimaryChanged
+                : new JobStep.Wait($"the member on {node} restarts; {members.Details}");
         }
 
         Note($"The member on {node} has restarted.");
         Progress.Queue.RemoveAt(0);
         job.Done++;
-        return Progress.Queue.Count > 0 ? new JobStep.Enter(JobPhase.Restarting)
-            : Progress.HadSuccessor ? new JobStep.Enter(JobPhase.Syncing)
-            : new JobStep.Finish();
+        return new JobStep.Enter(Progress.Queue.Count > 0 ? JobPhase.Restarting : JobPhase.Syncing);
     }
 
     private JobStep AwaitSuccessor(DatabaseMembers members)
@@ -134,7 +128,9 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
 
         if (lacksSetting)
         {
-            return BeginInPlace("a replica can lower a limit only after it");
+            Note("The primary restarts in place, because a replica can lower a limit only after it.");
+            Progress.Queue.Add(Progress.Primary);
+            return BeginRound();
         }
 
         Progress.Successor = successor.Node;

@@ -49,6 +49,11 @@ def may_be_replaced(node, keys):
             and node.lower() not in complete_copies(keys) and keys.read("sync").get("leader") in (leader, None))
 
 
+def is_outdated(request, keys):
+    """Whether the primary under which a restart was requested is gone. This member may now be the one that serves."""
+    return not 0 < keys.revision("leader") < keys.revision(request)
+
+
 def has_missed_wal(copy, primary):
     """Whether the copy is behind the primary, which no longer has the WAL that comes next."""
     size = primary["segment_size"]

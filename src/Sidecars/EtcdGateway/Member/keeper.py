@@ -10,7 +10,7 @@ from pathlib import Path
 
 import processes
 import roles
-from decisions import Streak, must_drop_slot
+from decisions import Streak, is_outdated, must_drop_slot
 from member import Member
 from postgres import Failure
 from recopy import Recopy
@@ -125,12 +125,17 @@ class Keeper:
 
     def restart(self):
         """Carries out this member's part of `mkctl restart`."""
-        node = self.member.node
+        node, store = self.member.node, self.member.store
+        request = f"restarts/{node}"
         self.restart_done = self.restart_done or self.keys.read(f"keepers/{node}").get("restarted", "none")
-        wanted = self.keys.text(f"restarts/{node}")
+        wanted = self.keys.text(request)
         if wanted in ("", self.restart_done):
             return
         if self.restart_begun != wanted:
+            if is_outdated(request, self.keys):
+                print("The requested restart is dropped, because the primary has changed.")
+                store.change(store.delete(request), unless_changed=[request], since=self.keys)
+                return
             answer = self.member.patronictl("restart", self.member.settings["scope"], node).splitlines()[-1]
             print(answer)
             if "Success" not in answer and "still starting" not in answer:

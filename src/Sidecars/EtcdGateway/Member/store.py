@@ -36,6 +36,9 @@ class Keys:
             return kind()
         return value if isinstance(value, kind) else kind()
 
+    def revision(self, name):
+        return int(self.pairs.get(name, {}).get("mod_revision", 0))
+
     def lease(self, name):
         return int(self.pairs.get(name, {}).get("lease", 0))
 
@@ -53,8 +56,8 @@ class Store:
     def change(self, *changes, unless_changed=(), since=None):
         """Makes the changes together, unless one of those keys differs from the reading `since`."""
         compare = [
-            {"key": encode(self.folder + name), "target": "MOD",
-             "mod_revision": since.pairs.get(name, {}).get("mod_revision", 0)} for name in unless_changed]
+            {"key": encode(self.folder + name), "target": "MOD", "mod_revision": since.revision(name)}
+            for name in unless_changed]
         return self.call("kv/txn", {"compare": compare, "success": changes}).get("succeeded", False)
 
     def put(self, name, value, lease=0):

@@ -38,6 +38,7 @@ internal sealed class RestartCommand : ClusterCommand
     [
         ("mkctl restart web", "Also restarts the resources that depend on web."),
         ("mkctl restart pg", "Restarts the members of a database in turn, with one switchover."),
+        ("mkctl restart pg --force", "Stops all its members together."),
         ("mkctl restart web --timeout 2m", "Waits for at most 2 minutes, after which the restart continues."),
     ];
 
@@ -49,7 +50,9 @@ internal sealed class RestartCommand : ClusterCommand
         var status = await session.ReadStatusAsync("Asking for the status", cancellation);
         var databases = names.Select(name => session.IsForced ? null : DatabaseMembers.Find(status, name))
             .OfType<DatabaseMembers>().ToList();
-        var together = names.Except(databases.Select(one => one.Name)).ToList();
+        var inTurn = databases.Select(one => one.Name).ToHashSet();
+        var together = names.Except(
+            status.Resources.Where(one => inTurn.Contains(one.Database?.Name ?? "")).Select(one => one.Name)).ToList();
         foreach (var part in status.Of(together).Where(one => one is { Database: not null, Cloned: true }))
         {
             session.Remark($"note: this stops all members of {part.Database.Name} together.");
@@ -57,7 +60,7 @@ internal sealed class RestartCommand : ClusterCommand
 
         if (session.Value(_dryRun))
         {
-            return await PreviewAsync(session, declared, databases, cancellation);
+            return await PreviewAsync(session, declared, together, databases, cancellation);
         }
 
         if (databases.Count > 0 && together.Count > 0)
@@ -84,36 +87,36 @@ internal sealed class RestartCommand : ClusterCommand
     }
 
     private static async Task<int> PreviewAsync(
-        CommandSession session, IReadOnlyList<V1.Object> declared, List<DatabaseMembers> databases,
-        CancellationToken cancellation)
+        CommandSession session, IReadOnlyList<V1.Object> declared, List<string> together,
+        List<DatabaseMembers> databases, CancellationToken cancellation)
     {
         databases.ForEach(one => one.RequireRestartable());
-        var stopped = declared.ExceptBy(databases.Select(one => one.Name), one => one.Name())
-            .Select(one => one.Clone()).ToList();
-        if (stopped.Count == 0)
+        var stopped = declared.IntersectBy(together, one => one.Name()).Select(one => one.Clone()).ToList();
+        var preview = new GetPlanRequest();
+        foreach (var database in databases)
         {
-            session.Print(
-                databases[0].Status, databases.Select(one => one.Name),
-                () => databases.ForEach(one => session.Out.WriteLine(Forecast(one))));
-            return ExitCodes.Ok;
+            var replicas = string.Join(", ", database.Replicas);
+            session.Remark($"note: {database.Name} restarts on {replicas} first, and then switches over.");
+            if (database.Successor is { } successor)
+            {
+                preview.Moves.Add(new MoveRequest { Resource = database.Name, Node = successor.Node });
+            }
+            else
+            {
+                session.Remark("note: no replica can take over yet, so the plan lacks that switchover.");
+            }
         }
 
-        databases.ForEach(one => session.Remark($"note: {Forecast(one)}"));
-        session.Remark("note: this is the plan for the stop. Afterwards, these resources start again.");
-        stopped.ForEach(one => one.SetTargetRole(TargetRole.Stopped));
-        var request = new RestartRequest { Force = session.IsForced };
-        request.Resources.Add(stopped.Select(one => one.Name()));
-        return await PlanView.DryRunAsync(
-            session, new GetPlanRequest { Objects = { stopped }, CheckedRestart = request }, cancellation);
-    }
+        if (stopped.Count > 0)
+        {
+            session.Remark("note: this is the plan for the stop. Afterwards, these resources start again.");
+            stopped.ForEach(one => one.SetTargetRole(TargetRole.Stopped));
+            preview.Objects.Add(stopped);
+            preview.CheckedRestart = new() { Force = session.IsForced, Resources = { together } };
+        }
 
-    private static string Forecast(DatabaseMembers database) => database switch
-    {
-        { Successor: null } =>
-            $"No replica can take over, so {database.Name} would be down while it restarts on {database.Primary}.",
-        _ => $"{database.Name} would restart on {string.Join(", ", database.Replicas)}, "
-            + $"and then switch over from {database.Primary}.",
-    };
+        return await PlanView.DryRunAsync(session, preview, cancellation);
+    }
 
     /// <summary>Otherwise a refusal would come after the databases have restarted.</summary>
     private static async Task RequireRestartableAsync(
