@@ -73,6 +73,16 @@ internal sealed class SystemdBus(string address)
         return all;
     }
 
+    /// <summary>Gets how the last run of a service has ended.</summary>
+    public async Task<ServiceEnding> ReadEndingAsync(string service, CancellationToken ct)
+    {
+        using var connection = await ConnectAsync(ct);
+        var all = await PropertiesAsync(connection, service, $"{Service}.Service", ct);
+        int Number(string name) => all.TryGetValue(name, out var value) ? value.GetInt32() : 0;
+        var result = all.TryGetValue("Result", out var word) ? word.GetString() : "";
+        return new ServiceEnding(result, Number("ExecMainCode"), Number("ExecMainStatus"));
+    }
+
     /// <summary>Gets how long systemd gives a unit; nothing for the kinds that run no program.</summary>
     public async Task<UnitTimeouts> ReadTimeoutsAsync(string unit, CancellationToken ct)
     {

@@ -86,9 +86,9 @@ internal sealed class SystemdUnit(
         var why = job == "done"
             ? "it ended at once, or a condition in it does not hold"
             : $"systemd's job ended with \"{job}\"";
-        return new ResourceResult(
+        return await ExplainAsync(state, new ResourceResult(
             Outcome.Failed, found.State,
-            $"{name} is {state.Active} after its start: {why}; see 'journalctl -u {name}'");
+            $"{name} is {state.Active} after its start: {why}; see 'journalctl -u {name}'"));
     }
 
     public async Task<ResourceResult> StopAsync(bool isManaged, CancellationToken ct)
@@ -146,7 +146,7 @@ internal sealed class SystemdUnit(
             await TryReloadAsync(ct);
         }
 
-        return found;
+        return isKept && found.Outcome == Outcome.NotRunning ? await ExplainAsync(state, found) : found;
     }
 
     /// <summary>Guards the unit of an init script that is stopped.</summary>
@@ -192,6 +192,11 @@ internal sealed class SystemdUnit(
             ? new ResourceResult(Outcome.Ok, ResourceState.Unspecified)
             : new ResourceResult(Outcome.Failed, ResourceState.Unspecified, $"systemd's job ended with \"{job}\"");
     }
+
+    private async Task<ResourceResult> ExplainAsync(UnitState state, ResourceResult failure) =>
+        state.Active == "failed" && Path.GetExtension(name) == UnitFiles.Service
+            ? await UnitFailure.ExplainAsync(failure, name, bus)
+            : failure;
 
     /// <summary>Changes the drop-ins for a start; returns whether systemd has yet to read that.</summary>
     private bool PrepareStart(List<UnitState> withParts)
