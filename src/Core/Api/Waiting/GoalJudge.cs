@@ -39,7 +39,13 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
         var next = now.Outlook.Plan.Actions.Where(action => Touched.Contains(Model.Outlook.ResourceOf(action.Resource)))
             .Select(action => $"{action.Operation} of {action.Resource} on {action.Node} is due").FirstOrDefault();
         answer.Activity = answer.Unlimited ? answer.Activity : next ?? "";
-        if (!answer.InTargetState)
+        if (Crashes() is [var crash, ..] crashes)
+        {
+            answer.Obstacles.Add(crashes);
+            answer.Missing = crash;
+            answer.Stuck = true;
+        }
+        else if (!answer.InTargetState)
         {
             AddObstacles(answer, isBusy: next is not null);
         }
@@ -50,6 +56,14 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
 
         return TargetState.Conclude(answer, goal, _status);
     }
+
+    /// <summary>A service that crashes after its start is no success, even if it runs again by now.</summary>
+    private List<string> Crashes() =>
+    [
+        .. from resource in goal.Resources?.ToServe(_status) ?? []
+           from crash in now.CrashesOf(resource.Name, goal.Revision)
+           select crash,
+    ];
 
     private void AddObstacles(WaitResponse answer, bool isBusy)
     {

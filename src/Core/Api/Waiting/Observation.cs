@@ -38,6 +38,13 @@ internal sealed record Observation(ClusterSnapshot Snapshot, Outlook Outlook, Pl
         where copy.Record.LookedRevision >= revision && copy.Record.Failures > 0
         select copy.Node;
 
+    /// <summary>Says, for each node, that a monitor has found a resource failed since a revision.</summary>
+    public IEnumerable<string> CrashesOf(string resource, long revision) =>
+        from copy in _records.Value[resource]
+        let failure = copy.Record.LastFailure
+        where failure is { Operation: "monitor" } && failure.Revision >= revision
+        select $"{resource} has failed on {copy.Node} meanwhile: {failure.Reason}";
+
     /// <summary>The nodes that have acted on a resource since a revision.</summary>
     public IEnumerable<string> ActorsOn(string resource, long revision) =>
         _records.Value[resource].Where(copy => copy.Record.LookedRevision >= revision).Select(copy => copy.Node);

@@ -43,6 +43,7 @@ internal static class FailureCounts
         ExitCode = response.ExitCode,
         Outcome = (int)response.Outcome,
         BootId = context.BootId,
+        Revision = context.Revision,
     };
 
     /// <summary>Counts a failure.</summary>
