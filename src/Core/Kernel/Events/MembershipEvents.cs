@@ -51,12 +51,16 @@ internal static class MembershipEvents
     public static Event FencingStarted(string node, string reason) => EventFactory.About(
         "Node", node, "FencingStarted", Severity.Warning, $"fencing {node}: {reason}");
 
-    public static Event FencingSucceeded(
-        string node, string device, TimeSpan took, TimeSpan wait) => EventFactory.About(
-        "Node", node, "FencingSucceeded", Severity.Warning,
-        $"{node} is verified off by {device} after {EventFactory.Milliseconds(took)} ms"
-            + (wait > TimeSpan.Zero ? $", of which the cluster itself waited {wait.TotalSeconds:F0} s" : ""),
-        ("device", device), ("duration_ms", EventFactory.Milliseconds(took)));
+    public static Event FencingSucceeded(FencingRecord fencing, string device, TimeSpan wait)
+    {
+        var took = EventFactory.Milliseconds(fencing.Took.ToTimeSpan());
+        return EventFactory.About(
+            "Node", fencing.Node, "FencingSucceeded", Severity.Warning,
+            $"{fencing.Node} is verified off by {device} after {took} ms"
+                + (wait > TimeSpan.Zero ? $", of which the cluster itself waited {wait.TotalSeconds:F0} s" : "")
+                + (fencing.FoundOff ? "; it was already off" : ""),
+            ("device", device), ("duration_ms", took), ("found_off", fencing.FoundOff ? "true" : "false"));
+    }
 
     public static Event FencingFailed(string node, string reason) => EventFactory.About(
         "Node", node, "FencingFailed", Severity.Critical,

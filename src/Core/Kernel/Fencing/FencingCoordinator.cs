@@ -134,6 +134,7 @@ internal sealed class FencingCoordinator(
             record.Took = Waits.Longest(time.GetElapsedTime(began), switching ?? TimeSpan.Zero).ToDuration();
             record.VerifiedOff = level is not null;
             record.Shots.Add(power.IsCompleted ? shots : []);
+            record.FoundOff = switching is null && record.Shots is [{ FoundOff: true }, ..];
             if (level is null)
             {
                 NoteLateRequest(request);
@@ -146,7 +147,7 @@ internal sealed class FencingCoordinator(
             // Told before it is written: what the record sets going must not appear to come first.
             var devices = FencingLevels.DevicesOf(level);
             var waited = (request.Decision as FencingTurn)?.Waited ?? TimeSpan.Zero;
-            events.Record(MembershipEvents.FencingSucceeded(node, devices, record.Took.ToTimeSpan(), waited));
+            events.Record(MembershipEvents.FencingSucceeded(record, devices, waited));
             if (hasOutlasted)
             {
                 record.Shots.Add(WatchdogWait(level, record.Took));

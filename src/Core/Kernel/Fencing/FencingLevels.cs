@@ -199,6 +199,7 @@ internal sealed class FencingLevels(
             var wasEnded = shot is null || (!shot.Succeeded && IsTurnOver(request));
             decision?.HasLeftARequest |= wasEnded;
             shots.Add(shot ?? Failed(level, step.Device, "its agent was ended; the device may still act"));
+            shots[^1].FoundOff = seen == Power.Off;
             if (wasEnded || shot!.Succeeded)
             {
                 return !wasEnded;

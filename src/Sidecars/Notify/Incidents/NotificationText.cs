@@ -33,7 +33,7 @@ internal static class NotificationText
         var first = facts.Causes.OrderByDescending(cause => cause.Severity).FirstOrDefault();
         (facts.Code, facts.About, facts.Summary) =
             fenced is [var one, ..]
-                ? ("NodeLost", one.About, $"{Names(fenced)} {(fenced.Count > 1 ? "were" : "was")} fenced")
+                ? ("NodeLost", one.About, $"{Names(fenced)} {EndOf(fenced, facts)}")
             : lost is [var gone, ..] && problems.Any(problem => problem.Code == "MK-NODE-UNCLEAN")
                 ? ("MK-NODE-UNCLEAN", gone.About, $"{Names(lost)} lost and NOT fenced")
             : facts.Causes.Where(cause => cause.Code == HostRestarts.Code).ToList() is [var host, ..] hosts
@@ -90,6 +90,13 @@ internal static class NotificationText
             Text = $"{summary}\n\nSomebody ran 'mkctl notify test'. Nothing is wrong.\n",
         };
     }
+
+    /// <summary>A device may have carried out a request that had seemed to fail.</summary>
+    private static string EndOf(List<Event> fenced, Notification facts) =>
+        fenced.TrueForAll(one => one.Facts.GetValueOrDefault("found_off") == "true")
+        && facts.Causes.All(cause => cause.Code != "FencingFailed") ? "lost power"
+        : fenced.Count > 1 ? "were fenced"
+        : "was fenced";
 
     private static string Effect(Notification message)
     {
