@@ -70,7 +70,9 @@ public static class Program
             new OcfConflictCheck(new(new UnitFiles(setup.Value(systemdDirectory))), new(), setup.Time));
         builder.AddOption(filesDirectory).AddService(
             Capability.Files,
-            setup => new FileGrpcService(setup, new FileRecords(setup.Value(filesDirectory), setup.Time)));
+            setup => new FileGrpcService(
+                setup, new FileRecords(setup.Value(filesDirectory), setup.Time),
+                new UnitSources(new SystemdBus(setup.Value(systemBus)))));
         return await builder.AllowIdle().RunAsync(args);
 
         LsbAgentClass Scripts(DriverSetup setup) => new(setup.Value(initDirectory), Watch(setup), Units(setup));

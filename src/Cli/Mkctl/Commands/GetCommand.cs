@@ -24,6 +24,11 @@ internal sealed class GetCommand : WatchableCommand
         Arity = ArgumentArity.ZeroOrMore,
     };
 
+    private readonly Option<bool> _export = new("--export")
+    {
+        Description = "Print manifests without the fields that the cluster sets, as you would keep them in git.",
+    };
+
     private readonly ObjectSelection _selection = new();
     private readonly SortOption _sort = new();
 
@@ -35,6 +40,7 @@ internal sealed class GetCommand : WatchableCommand
         Add(_names);
         _selection.AddTo(this);
         _sort.AddTo(this);
+        Add(_export);
     }
 
     /// <inheritdoc/>
@@ -44,7 +50,7 @@ internal sealed class GetCommand : WatchableCommand
         ("mkctl get resource web -o yaml > web.yaml", "Prints a manifest that you can edit and apply."),
         ("mkctl get resources -l tier=web --failed", "Lists the failed resources that have this label."),
         ("mkctl get resources --on vapp1 --sort agent", "Lists the resources on vapp1, sorted by agent."),
-        ("mkctl get all -o yaml > backup.yaml", "Everything declared, without the values of secrets."),
+        ("mkctl get all --export > cluster.yaml", "Everything declared, without the values of secrets."),
         ("mkctl get nodes -o name", "Names alone, such as Node/vapp1."),
     ];
 
@@ -88,9 +94,21 @@ internal sealed class GetCommand : WatchableCommand
         return objects;
     }
 
+    private static V1.Object WithoutServerFields(V1.Object stored) => new(stored)
+    {
+        Metadata = new()
+        {
+            Name = stored.Name(),
+            Labels = { stored.Metadata.Labels },
+            Annotations = { stored.Metadata.Annotations },
+        },
+    };
+
     private void Print(CommandSession session, Kind? kind, List<V1.Object> objects, bool isSingle)
     {
-        switch (session.Format)
+        var isExport = session.Value(_export);
+        objects = isExport ? objects.ConvertAll(WithoutServerFields) : objects;
+        switch (isExport && session.IsForPeople ? OutputFormat.Yaml : session.Format)
         {
             case OutputFormat.Yaml:
                 session.Out.Write(ManifestWriter.ToYaml(objects));

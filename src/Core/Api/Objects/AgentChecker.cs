@@ -39,6 +39,7 @@ internal sealed class AgentChecker(
         var accepted = new List<(DriverConnection Driver, Object Resource)>();
         // The resource, its Secrets, or the group that clones it, may be declared by this very change.
         var after = With(snapshot, changed);
+        var coming = FileChanges.Rewritten(snapshot, after).ToHashSet(ReferenceEqualityComparer.Instance);
         foreach (var resource in changed.Where(one => one.SpecCase == Object.SpecOneofCase.Resource
             && IsNew(snapshot, one)))
         {
@@ -48,16 +49,15 @@ internal sealed class AgentChecker(
                     $"no driver on {self.Node} runs {resource.Resource.Agent}, so its agent was not asked"));
                 continue;
             }
-            var found = await AskAsync(driver, resource, after, ct);
+            var awaitsFile = after.FilesOf(resource.Name()).Any(coming.Contains);
+            var found = await AskAsync(driver, resource, after, awaitsFile, ct);
             Sort(found, problems, warnings);
-            if (found.All(one => one.Warning))
+            // An agent would look for a file that this change has yet to bring.
+            if (found.All(one => one.Warning) && !awaitsFile)
             {
                 accepted.Add((driver, resource));
             }
         }
-        // An agent would look for a file that this change has yet to bring.
-        var coming = FileChanges.Rewritten(snapshot, after).ToHashSet(ReferenceEqualityComparer.Instance);
-        accepted.RemoveAll(one => after.FilesOf(one.Resource.Name()).Any(coming.Contains));
         // An agent's own check looks at this host, which says nothing if that is a witness.
         if (problems.Count == 0 && accepted.Count <= OwnChecksMax && !IsWitness(snapshot, self.Node))
         {
@@ -237,13 +237,18 @@ internal sealed class AgentChecker(
     }
 
     private async Task<IReadOnlyList<(FieldProblem Problem, bool Warning)>> AskAsync(
-        DriverConnection driver, Object resource, ClusterSnapshot snapshot, CancellationToken ct)
+        DriverConnection driver, Object resource, ClusterSnapshot snapshot, bool awaitsFile, CancellationToken ct)
     {
         var spec = resource.Resource;
         try
         {
             var response = await ValidateAsync(driver, resource, snapshot, runAgent: false, ct);
             return [.. response.Problems.Select(problem => (Field(resource, problem), problem.Warning))];
+        }
+        catch (RpcException e) when (e.StatusCode == StatusCode.NotFound && awaitsFile)
+        {
+            var remark = $"{self.Node} has no such agent yet, so one of its Files has to bring it";
+            return [(About(resource, "spec.agent", spec.Agent, remark), true)];
         }
         catch (RpcException e) when (e.StatusCode == StatusCode.NotFound)
         {

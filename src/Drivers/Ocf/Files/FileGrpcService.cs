@@ -9,7 +9,8 @@ namespace Microkernel.Drivers.Ocf.Files;
 /// <summary>
 /// Keeps the cluster's files on this host. A disk that hangs holds up only the calls for its own files.
 /// </summary>
-internal sealed partial class FileGrpcService(DriverSetup setup, FileRecords records) : FileService.FileServiceBase
+internal sealed partial class FileGrpcService(DriverSetup setup, FileRecords records, UnitSources units)
+    : FileService.FileServiceBase
 {
     private const uint ModeMax = 0b111_111_111;
 
@@ -78,6 +79,11 @@ internal sealed partial class FileGrpcService(DriverSetup setup, FileRecords rec
             state.Answer = await Task.Factory.StartNew(
                 act, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
             state.Newest = (generation, sequence);
+            if (state.Answer.Written)
+            {
+                await units.ReadAsync(path);
+            }
+
             return state.Answer;
         }
         finally

@@ -192,7 +192,9 @@ public sealed class HostFilesTests : IDisposable
     private async Task<TestDriver> StartServiceAsync()
     {
         var driver = await TestDriver.StartAsync(builder => builder.AddService(
-            Capability.Files, setup => new FileGrpcService(setup, new FileRecords(_folder.File("state"), setup.Time))));
+            Capability.Files, setup => new FileGrpcService(
+                setup, new FileRecords(_folder.File("state"), setup.Time),
+                new UnitSources(new SystemdBus($"unix:path={_folder.File("bus")}")))));
         await driver.GreetAsync();
         await driver.ActivateAsync(1);
         return driver;
