@@ -14,8 +14,8 @@ public sealed class LayeringTests
     [Fact]
     public void ApiFolder_UsesOnlyThoseBelowIt() => AssertLayers(
         "Api",
-        "Configuration", "Calls", "Probes", "History", "Audit", "Planning", "Impacts", "Admitting", "Security",
-        "Objects", "Problems", "Verdicts", "StatusReporting", "Waiting", "Members", "Operations",
+        "Configuration", "Calls", "Applications", "Probes", "History", "Audit", "Planning", "Impacts", "Admitting",
+        "Security", "Objects", "Problems", "Verdicts", "StatusReporting", "Waiting", "Members", "Operations",
         "Drills", "Jobs", "Alerts", "Metrics", "WebConsole", "Services");
 
     private static void AssertLayers(string project, params List<string> fromBottom) => Assert.Empty(

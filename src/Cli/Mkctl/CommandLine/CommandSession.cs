@@ -18,7 +18,7 @@ internal sealed class CommandSession : IDisposable
 
     private readonly ParseResult _arguments;
     private readonly GlobalOptions _options;
-    private readonly TimeSpan _timeout;
+    private TimeSpan _timeout;
     private ClusterConnection? _cluster;
 
     /// <summary>Creates the session; nothing is connected before the first call.</summary>
@@ -168,6 +168,14 @@ internal sealed class CommandSession : IDisposable
     public Task<T> ReadAsync<T>(
         string doing, Func<CallInvoker, CallOptions, AsyncUnaryCall<T>> call, CancellationToken cancellation) =>
         Progress.ShowAsync(this, doing, Cluster.CallAsync(call, cancellation, isRead: true));
+
+    /// <summary>Gives the next calls another time limit, for one that answers only when an agent has ended.</summary>
+    public void AllowEachCall(TimeSpan timeout)
+    {
+        _timeout = timeout;
+        _cluster?.Dispose();
+        _cluster = null;
+    }
 
     /// <summary>Reads how the cluster stands.</summary>
     /// <param name="doing">What is done.</param>

@@ -115,6 +115,7 @@ internal static class CommandTree
         root.Add(new ResourceSwitchCommand(ResourceSwitch.Enable, environment));
         root.Add(new ResourceSwitchCommand(ResourceSwitch.Disable, environment));
         root.Add(new RestartCommand(environment));
+        root.Add(new ReloadCommand(environment));
         root.Add(new BanCommand(environment));
         root.Add(new UnbanCommand(environment));
         root.Add(new ResourceSwitchCommand(ResourceSwitch.Manage, environment));

@@ -1,3 +1,4 @@
+using Microkernel.Api.Applications;
 using Microkernel.Api.Planning;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
@@ -26,10 +27,11 @@ internal static class FileChanges
                from resource in resources
                where after.FilesOf(resource.Name()).Contains(file)
                    && InstanceNameChanges.MayBeActive(before, resource.Name())
-                   && !resource.Metadata.Annotations.ContainsKey("files/reloads")
+                   && !resource.Metadata.Annotations.ContainsKey(ChangedFiles.SelfReloading)
+                   && file.File.OnChange <= V1.OnChange.Report
                select file.Warning(
                    $"{resource.Name()} is not restarted for it, and keeps what it has read. "
-                   + $"To have it read the file: mkctl restart {resource.Name()}"),
+                   + $"To have it read the file: mkctl restart {resource.Name()}, or mkctl reload {resource.Name()}"),
             .. from node in after.OfKind(Object.SpecOneofCase.Node)
                where rewritten.Count > 0 && after.IsInMaintenance(node.Name())
                select node.Warning("no File is written there until the maintenance ends"),

@@ -1,6 +1,7 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Api.Admitting;
+using Microkernel.Api.Applications;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Members;
@@ -34,7 +35,7 @@ internal sealed class OperationServiceImpl(
     FencingRecorder fencings, ResourceRequests resources, LeaveRequests leaves, AuditTrail trail, EventRecorder events,
     PeerInquiry inquiry, NodeIdentity self, TimeProvider time, Admission admission, RemovalRequests removals,
     PowerRequests power, KernelContext kernel, GoalWaiter goals, GoalForecast forecast, DeviceOutages outages,
-    ConfirmationCheck confirmations, TwoNodeTakeover? takeover = null)
+    ConfirmationCheck confirmations, ReloadRequests reloads, TwoNodeTakeover? takeover = null)
     : OperationService.OperationServiceBase
 {
     public override Task<MoveResponse> Move(MoveRequest request, ServerCallContext context) =>
@@ -51,6 +52,12 @@ internal sealed class OperationServiceImpl(
         }
 
         return resources.RestartAsync(request, context.CancellationToken);
+    }
+
+    public override Task<ReloadResponse> Reload(ReloadRequest request, ServerCallContext context)
+    {
+        ResourceScope.Of(Caller.Of(context), tracker.Current)?.Require(request.Resource);
+        return reloads.ReloadAsync(request, context.CancellationToken);
     }
 
     public override Task<CancelResponse> Cancel(CancelRequest request, ServerCallContext context) =>

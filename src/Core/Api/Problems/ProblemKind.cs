@@ -72,6 +72,8 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         File = new("MK-FILE", Severity.Warning),
         FileReplaced = new("MK-FILE-REPLACED", Severity.Info),
         FileDiffers = new("MK-FILE-DIFFERS", Severity.Info),
+        FileExpires = new("MK-FILE-EXPIRES", Severity.Warning),
+        RestartPending = new("MK-RESTART-PENDING", Severity.Info),
         NearMiss = new("MK-NEAR-MISS", Severity.Info),
         KeyRotation = new("MK-KEY-ROTATION", Severity.Info),
         NodeLeft = new("MK-NODE-LEFT", Severity.Info);
@@ -89,7 +91,7 @@ internal sealed record ProblemKind(string Code, Severity Severity)
         Planner, ActionRefused, ClaimKept, SameService, Internal,
         CannotJoin, FenceWithdrawn, NodeSuspect, LargeFrames, NearMiss,
         InTransition, ResourceDegraded, ResourceUnknown, NodeUnhealthy, NodeUnknown, Undeclared, DriverUnwell,
-        Backup, Superseded, FileDiffers, OldLibraries, OldCore,
+        Backup, Superseded, FileDiffers, OldLibraries, OldCore, FileExpires, RestartPending,
     ];
 
     /// <summary>The kinds that a node without quorum sees by itself; of all others it has only how they were.</summary>

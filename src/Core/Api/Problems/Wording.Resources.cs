@@ -106,6 +106,24 @@ internal static partial class Wording
             $"{path} on {node} had other content than File/{file}, and was replaced.",
             $"On {node}, look at the copies in {savedIn}, then remove them.");
 
+    public static Problem FileExpires(string file, DateTime end, bool hasExpired) =>
+        ProblemKind.FileExpires.About("File", file,
+            $"The certificate in File/{file} {(hasExpired ? "has expired" : "expires")} on {end:yyyy-MM-dd HH:mm} UTC.",
+            $"Renew it, then: mkctl create file {file} --from NEW --replace");
+
+    public static Problem RestartPending(string resource, IReadOnlyList<InstanceStatus> instances)
+    {
+        var files = instances.SelectMany(one => one.ChangedFiles).Distinct().Select(name => $"File/{name}");
+        var failure = instances.FirstOrDefault(one => one.ReloadFailure.Length > 0)?.ReloadFailure;
+        var problem = ProblemKind.RestartPending.About("Resource", resource,
+            $"{resource} has a restart pending on {instances.Select(one => one.Node).Distinct()}, because it has not "
+            + $"read the change of {files}{(failure is null ? "" : $". The cluster has failed to apply it: {failure}")}.",
+            $"The next failover would be its first try. To try it now: mkctl restart {resource}, or mkctl reload {resource}");
+        problem.Severity = failure is null ? problem.Severity : Severity.Warning;
+        problem.Transient = instances.All(one => one.ReloadDue);
+        return problem;
+    }
+
     private static string Describe(string resource, ResourceFailure failure) =>
         failure is { Operation: "probe", Unfit: true }
             ? $"{resource} cannot run on {failure.Node}: {failure.Reason}"

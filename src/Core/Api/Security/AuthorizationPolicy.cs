@@ -47,6 +47,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.OperationService/Wait", View | Scoped),
         new("/microkernel.v1.OperationService/Move", Operate, Changes: true),
         new("/microkernel.v1.OperationService/Restart", Operate | Scoped, Changes: true),
+        new("/microkernel.v1.OperationService/Reload", Operate | Scoped | Nodes, Changes: true),
         new("/microkernel.v1.OperationService/Cancel", Operate, Changes: true),
         new("/microkernel.v1.OperationService/SetStandby", Operate, Changes: true),
         new("/microkernel.v1.OperationService/SetLeave", Operate, Changes: true),

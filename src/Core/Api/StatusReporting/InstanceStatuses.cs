@@ -1,3 +1,4 @@
+using Microkernel.Api.Applications;
 using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Claiming;
 using Microkernel.Kernel.Resources;
@@ -61,6 +62,7 @@ internal static class InstanceStatuses
             var isKnown = state != RunState.Unclean && status.NotWatchedSince is null;
             status.Detail = isKnown ? NodeAttributes.DetailAt(snapshot, at) : "";
             status.Progress = NodeAttributes.ProgressAt(snapshot, at);
+            new ChangedFiles(snapshot, at, record).AddTo(status);
             yield return status;
         }
     }

@@ -85,7 +85,7 @@ internal static class ProblemFinder
         FencingProblems.Add(problems, snapshot);
         AlertProblems.Add(problems, snapshot);
         problems.AddRange(BackupProblems.Of(snapshot, status));
-        FileProblems.Add(problems, snapshot);
+        FileProblems.Add(problems, snapshot, status);
         problems.AddRange(PlanProblems.Of(snapshot, status.Cluster));
         HeartbeatProblems.AddMissingCores(problems, snapshot, missingCore);
         foreach (var device in status.FenceDevices)

@@ -3,6 +3,7 @@ using Microkernel.Model;
 using Microkernel.Model.Goals;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
+using Kind = Microkernel.V1.Object.SpecOneofCase;
 using ShortfallCause = Microkernel.Scheduling.Plans.ShortfallCause;
 
 namespace Microkernel.Api.Waiting;
@@ -60,7 +61,8 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
     /// <summary>A service that crashes after its start is no success, even if it runs again by now.</summary>
     private List<string> Crashes() =>
     [
-        .. from resource in goal.Resources?.ToServe(_status) ?? []
+        .. from resource in goal.Resources?.ToServe(_status).Union(goal.TouchesAll ? Interrupted : []) ?? []
+           where !resource.Disabled
            from crash in now.CrashesOf(resource.Name, goal.Revision)
            select crash,
     ];
@@ -83,13 +85,18 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
     private void AddConsequences(WaitResponse answer, string? next)
     {
         var down = Interrupted.FindAll(IsDownUnasked);
-        var lasting = down.FindAll(one => !now.Outlook.ActionsOf(one.Name).Any());
-        var cancelled = NotRestarted().ToList();
+        var lasting = down.FindAll(one => !now.Outlook.ActionsOf(one.Name).Any() && !IsUnderWay(one));
+        var cancelled = NotRestarted().Concat(NotReloaded()).ToList();
         answer.Obstacles.Add(lasting.Select(Describe).Concat(cancelled));
         answer.Stuck = next is null && (cancelled.Count > 0 || lasting.Exists(StaysDown));
-        answer.Missing = next ?? down.Select(Describe).Concat(cancelled).Concat(OnProbation()).FirstOrDefault()
+        answer.Missing = next ?? down.Select(Describe).Concat(cancelled).Concat(OnProbation())
+            .Concat(Reloading().Where(one => one.ReloadDue).Select(one => $"{one.Name} has yet to read its Files"))
+            .FirstOrDefault()
             ?? (goal.Replicated ? MissingCopy() : null) ?? "";
     }
+
+    /// <summary>The plan does not show what a node does by itself.</summary>
+    private static bool IsUnderWay(ResourceStatus resource) => resource.State is RunState.Stopping or RunState.Starting;
 
     private IEnumerable<ResourceStatus> Subjects() => goal switch
     {
@@ -141,6 +148,17 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
         from resource in goal.Resources?.Target == ResourceTarget.Restarted ? goal.Resources.ToServe(_status) : []
         where !now.ActorsOn(resource.Name, goal.Revision).Any()
         select $"{resource.Name} has not stopped: the request was cancelled";
+
+    private IEnumerable<string> NotReloaded() => Reloading().Where(one => one.ReloadFailure.Length > 0)
+        .Select(one => $"{one.Name} has not read its Files on {one.Node}: {one.ReloadFailure}");
+
+    /// <summary>The instances that have not read a File which this change has written.</summary>
+    private IEnumerable<InstanceStatus> Reloading() => _status.Resources.SelectMany(one => one.Instances)
+        .Where(one => goal.Resources is not null && one.ChangedFiles.Any(IsWritten));
+
+    private bool IsWritten(string name) => now.Snapshot.Find(Kind.File, name) is { } file
+        && (file.Metadata.Revision == goal.Revision
+            || now.Snapshot.Find(Kind.Secret, file.File.Secret?.Secret ?? "")?.Metadata.Revision == goal.Revision);
 
     /// <summary>The plan has no start for what needs a volume until that volume has been filled.</summary>
     private bool AwaitsVolume() => _status.Of(Needed).All(one => one is { Disabled: false, Failures: [] })

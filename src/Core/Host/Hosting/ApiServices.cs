@@ -1,5 +1,6 @@
 using Microkernel.Api.Admitting;
 using Microkernel.Api.Alerts;
+using Microkernel.Api.Applications;
 using Microkernel.Api.Audit;
 using Microkernel.Api.Calls;
 using Microkernel.Api.Drills;
@@ -40,6 +41,8 @@ internal static class ApiServices
         services.AddController<ProblemLog>();
         services.AddController<HostHealthMonitor>();
         services.AddController<BlackHoleMonitor>();
+        services.AddController<FileFollower>();
+        services.AddController<FileCertificates>();
 
         services.AddLeaderController<NodeRemovalController>();
         services.AddLeaderController<SecurityHousekeeping>();
@@ -48,6 +51,8 @@ internal static class ApiServices
         services.AddSingleton<Admission>().AddSingleton<NodeSurvey>().AddSingleton<ImpactSurvey>()
             .AddSingleton<HostAnswers>();
         services.AddSingleton<AlertReceivers>();
+        services.AddSingleton<Reloader>().AddSingleton<ReloadRequests>().AddAlias<IReportSource, FileFollower>()
+            .AddAlias<IReportSource, FileCertificates>();
         services.AddAlias<IFencingAudit, AuditTrail>();
         services.AddSingleton<NodeForwarder>();
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>()

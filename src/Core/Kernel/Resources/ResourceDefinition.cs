@@ -32,6 +32,9 @@ internal sealed record ResourceDefinition(
     /// <summary>Digests of the Files that it needs.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
+    /// <summary>By name, the versions of those Files that it reads.</summary>
+    public IDictionary<string, ulong> FileVersions { get; init; } = new Dictionary<string, ulong>();
+
     /// <summary>Stands for agent, parameters and Files.</summary>
     public ulong Fingerprint => Fingerprints.Of(Digest, Files);
 
@@ -60,6 +63,8 @@ internal sealed record ResourceDefinition(
                 Cloned = snapshot.CloneOf(found.Name()),
                 Digest = snapshot.DigestOf(found),
                 Files = [.. snapshot.FilesOf(resource).Select(Fingerprints.OfFile)],
+                FileVersions = snapshot.FilesOf(resource)
+                    .ToDictionary(file => file.Name(), file => Fingerprints.VersionOf(file, snapshot)),
                 Secrets = spec.SecretParameters,
                 Timeouts = Ending.ToDictionary(
                     ResourceOutcome.Name, kind => ActionTimeouts.Declared(snapshot, resource, kind).ToDuration()),
@@ -89,6 +94,7 @@ internal sealed record ResourceDefinition(
             Cloned = snapshot.CloneOf(InstanceNames.ResourceOf(resource)),
             Digest = record.Digest,
             Files = record.Files,
+            FileVersions = record.FileVersions,
             Secrets = secrets,
             Timeouts = record.Timeouts,
             DependsOn = record.DependsOn,
@@ -119,6 +125,7 @@ internal sealed record ResourceDefinition(
         record.Timeouts.Clear();
         record.DependsOn.Clear();
         record.Files.Clear();
+        record.FileVersions.Clear();
     }
 
     /// <summary>Puts this into a record, as what it was started with.</summary>
@@ -132,5 +139,6 @@ internal sealed record ResourceDefinition(
         record.Timeouts.Add(Timeouts);
         record.DependsOn.Add(DependsOn);
         record.Files.Add(Files);
+        record.FileVersions.Add(FileVersions);
     }
 }

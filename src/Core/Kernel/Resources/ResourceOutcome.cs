@@ -278,7 +278,7 @@ internal static class ResourceOutcome
         else if (kind == Order.Reload && !failed)
         {
             // It is still the copy that was started with those Files.
-            StartWith(next, definition with { Files = [.. next.Files] });
+            StartWith(next, definition with { Files = [.. next.Files], FileVersions = next.FileVersions.Clone() });
         }
         else if (next.State != RecordedState.Stopped
             && (next.Agent.Length == 0

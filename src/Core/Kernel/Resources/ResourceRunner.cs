@@ -205,7 +205,7 @@ internal sealed partial class ResourceRunner(
             Action = ActionKindMap.Of(step.Kind).Action,
             OperationId = request.OperationId,
             Timeout = TimeoutOf(step).ToDuration(),
-            Token = step.IsOfLeader || step.Kind == Order.Start
+            Token = step.IsOfLeader || step.Kind is Order.Start or Order.Reload
                 ? new FencingToken { Term = request.Term, Step = request.Step }
                 : null,
             PeerNode = request.Peer,

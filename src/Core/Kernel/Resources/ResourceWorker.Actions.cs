@@ -39,22 +39,8 @@ internal sealed partial class ResourceWorker
             return false;
         }
 
-        if (_lastToken.Term == 0)
-        {
-            _raisedTerm = term;
-            _lastToken = (term, RaisedStep);
-        }
-
-        var request = new ExecuteRequest
-        {
-            Resource = Name,
-            Order = order,
-            Reason = "it or one of its dependencies has failed, and is restarted in place without a quorum",
-            OperationId = $"{Guid.NewGuid():N}",
-            // A start needs a token. This one is neither outdated, nor does it outdate the next of a leader.
-            Term = term,
-            Step = _lastToken.Term == term ? _lastToken.Step : 0,
-        };
+        var request = OwnRequest(
+            order, term, "it or one of its dependencies has failed, and is restarted in place without a quorum");
         var step = await runner.PrepareAsync(request, Record, isOfLeader: false);
         var response = await ChangeAsync(step);
         if (order != Order.Stop || response.Outcome is not (Outcome.Ok or Outcome.NotRunning))
@@ -65,6 +51,26 @@ internal sealed partial class ResourceWorker
         Write(ResourceOutcome.NotKnown(claim), ClaimEvent.Stopped);
         return true;
     });
+
+    private ExecuteRequest OwnRequest(Order order, ulong term, string reason)
+    {
+        if (_lastToken.Term == 0)
+        {
+            _raisedTerm = term;
+            _lastToken = (term, RaisedStep);
+        }
+
+        return new ExecuteRequest
+        {
+            Resource = Name,
+            Order = order,
+            Reason = reason,
+            OperationId = $"{Guid.NewGuid():N}",
+            // A start needs a token. This one is neither outdated, nor does it outdate the next of a leader.
+            Term = term,
+            Step = _lastToken.Term == term ? _lastToken.Step : 0,
+        };
+    }
 
     /// <summary>Handles an action. A monitor before it gives way, unless it has begun.</summary>
     private Task<T> ActAsync<T>(Func<Task<T>> action)

@@ -167,6 +167,8 @@ internal sealed partial class ResourceWorker(
                 Write(new ResourceRecord(Own) { Files = { added } });
             }
 
+            NoteFileVersions();
+
             return answer;
         }
         catch (Exception) when (Own is { Pending: not PendingOrder.Unspecified })

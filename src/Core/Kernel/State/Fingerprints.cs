@@ -20,5 +20,14 @@ internal static class Fingerprints
 
     /// <summary>The digest of a File. Of a secret it covers the name, not the value.</summary>
     public static string OfFile(Object file) => Files.GetValue(
-        file, static found => Convert.ToHexStringLower(SHA256.HashData(found.File.ToByteArray()), 0, 16));
+        file, static found => Convert.ToHexStringLower(SHA256.HashData(ContentOf(found.File)), 0, 16));
+
+    /// <summary>Unlike its digest, the version of a File also changes with its Secret.</summary>
+    public static ulong VersionOf(Object file, ClusterSnapshot snapshot)
+    {
+        var secret = snapshot.Find(Object.SpecOneofCase.Secret, file.File.Secret?.Secret ?? "");
+        return Of(OfFile(file), [$"{secret?.Metadata.Generation}"]);
+    }
+
+    private static byte[] ContentOf(V1.FileSpec file) => new V1.FileSpec(file) { OnChange = default }.ToByteArray();
 }

@@ -42,12 +42,12 @@ internal sealed class OcfAgent(
     {
         var tested = AgentTest.ActionOf(operation);
         var action = tested ?? (operation.Action == ResourceAction.Reload
-            ? await ReloadActionAsync(cancellationToken)
+            ? await ReloadActionAsync(operation, cancellationToken)
             : OcfAction.NameOf(operation.Action));
         if (action is null)
         {
             return new ResourceResult(
-                Outcome.FailedHere, ResourceState.Unspecified, $"{name} has no reload or reload-agent action");
+                Outcome.FailedHere, ResourceState.Unspecified, $"{name} has no reload action");
         }
 
         var began = cluster.Attributes.Now;
@@ -156,14 +156,15 @@ internal sealed class OcfAgent(
     }
 
     /// <summary>
-    /// Finds what OCF 1.1 calls reload-agent, or the older reload, which is not called in its presence.
+    /// Finds what OCF 1.1 calls reload-agent, or the older reload, which in its presence reloads the service.
     /// </summary>
-    private async Task<string?> ReloadActionAsync(CancellationToken cancellationToken)
+    private async Task<string?> ReloadActionAsync(ResourceOperation operation, CancellationToken cancellationToken)
     {
         try
         {
             var actions = (await DescribeAsync(cancellationToken)).Actions.Select(action => action.Name).ToHashSet();
-            return actions.Contains("reload-agent") ? "reload-agent" : actions.Contains("reload") ? "reload" : null;
+            string[] wanted = operation.Meta.ContainsKey("reload") ? ["reload"] : ["reload-agent", "reload"];
+            return Array.Find(wanted, actions.Contains);
         }
         catch (AgentMetadataException)
         {

@@ -18,7 +18,10 @@ internal sealed class SystemdAgent(string name, SystemdUnit unit, FailureWatch w
 
     /// <summary>Errors of systemd that another try on this node does not change.</summary>
     private static readonly string[] Lasting =
-        ["NoSuchUnit", "LoadFailed", "InvalidName", "UnitMasked", "BadUnitSetting", "OnlyByDependency"];
+    [
+        "NoSuchUnit", "LoadFailed", "InvalidName", "UnitMasked", "BadUnitSetting", "OnlyByDependency",
+        "JobTypeNotApplicable",
+    ];
 
     public string Name => name;
 

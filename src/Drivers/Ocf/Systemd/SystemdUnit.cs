@@ -190,7 +190,9 @@ internal sealed class SystemdUnit(
         var job = await bus.RunJobAsync("ReloadUnit", name, ct);
         return job == "done"
             ? new ResourceResult(Outcome.Ok, ResourceState.Unspecified)
-            : new ResourceResult(Outcome.Failed, ResourceState.Unspecified, $"systemd's job ended with \"{job}\"");
+            : new ResourceResult(
+                Outcome.Failed, ResourceState.Unspecified,
+                $"systemd's job ended with \"{job}\"; see 'journalctl -u {name}'");
     }
 
     private async Task<ResourceResult> ExplainAsync(UnitState state, ResourceResult failure) =>

@@ -64,7 +64,8 @@ public sealed class AuthorizationPolicyTests
         [
             "/microkernel.v1.IdentityService/RenewCertificate", "/microkernel.v1.IdentityService/SignOut",
             "/microkernel.v1.JobService/CancelJob", "/microkernel.v1.JobService/StartJob",
-            "/microkernel.v1.ObjectService/Apply", "/microkernel.v1.OperationService/Restart",
+            "/microkernel.v1.ObjectService/Apply", "/microkernel.v1.OperationService/Reload",
+            "/microkernel.v1.OperationService/Restart",
         ],
         AuthorizationPolicy.Methods.Where(
             method => AuthorizationPolicy.Find(method) is { Changes: true, Anyone: false } rule

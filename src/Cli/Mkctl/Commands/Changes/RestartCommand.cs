@@ -24,11 +24,17 @@ internal sealed class RestartCommand : ClusterCommand
         Description = "Show which other resources would stop, without changing anything.",
     };
 
+    private readonly Option<bool> _alone = new("--alone")
+    {
+        Description = "Leave running what depends on it, such as the later members of its group.",
+    };
+
     /// <summary>Creates the command.</summary>
     public RestartCommand(CommandEnvironment environment)
         : base("restart", "Stop a resource or group, start it again, and wait until it runs.", environment)
     {
         Add(_names);
+        Add(_alone);
         AddForce();
         Add(_dryRun);
     }
@@ -37,6 +43,7 @@ internal sealed class RestartCommand : ClusterCommand
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
         ("mkctl restart web", "Also restarts the resources that depend on web."),
+        ("mkctl restart app --alone", "The proxy after it in its group keeps running."),
         ("mkctl restart pg", "Restarts the members of a database in turn, with one switchover."),
         ("mkctl restart pg --force", "Stops all its members together."),
         ("mkctl restart web --timeout 2m", "Waits for at most 2 minutes, after which the restart continues."),
@@ -47,6 +54,11 @@ internal sealed class RestartCommand : ClusterCommand
     {
         var declared = await DeclaredObjects.ResourcesAsync(session, session.Value(_names), cancellation);
         var names = declared.Select(one => one.Name()).ToList();
+        if (session.Value(_alone))
+        {
+            return await RestartAloneAsync(session, names, cancellation);
+        }
+
         var status = await session.ReadStatusAsync("Asking for the status", cancellation);
         var databases = names.Select(name => session.IsForced ? null : DatabaseMembers.Find(status, name))
             .OfType<DatabaseMembers>().ToList();
@@ -79,6 +91,28 @@ internal sealed class RestartCommand : ClusterCommand
             await RestartAsync(session, together, status, cancellation);
         }
 
+        return await ReportAsync(session, names, cancellation);
+    }
+
+    private async Task<int> RestartAloneAsync(
+        CommandSession session, List<string> names, CancellationToken cancellation)
+    {
+        if (session.Value(_dryRun))
+        {
+            throw CommandFailure.Usage("--dry-run", null, "has nothing to show with --alone, which stops nothing else");
+        }
+
+        foreach (var name in names)
+        {
+            await ReloadCommand.ReloadAsync(session, new() { Resource = name, Restart = true }, cancellation);
+        }
+
+        return await ReportAsync(session, names, cancellation);
+    }
+
+    private static async Task<int> ReportAsync(
+        CommandSession session, List<string> names, CancellationToken cancellation)
+    {
         var done = await session.ReadStatusAsync("Asking for the status", cancellation);
         var places = string.Join(", ", done.Of(names).SelectMany(resource => resource.Nodes).Distinct());
         session.Print(

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
+using Microkernel.Cli.Goals;
 using Microkernel.Model;
 using Microkernel.Workflows;
 
@@ -16,6 +17,8 @@ internal sealed class SetCommand : ChangeCommand
 
     private readonly OperationOptions _operations = new();
 
+    private readonly WaitOption _wait = new();
+
     /// <summary>Creates the command.</summary>
     public SetCommand(CommandEnvironment environment)
         : base("set", "Change parameters of a resource, or single fields of any object.", environment)
@@ -23,6 +26,7 @@ internal sealed class SetCommand : ChangeCommand
         Add(_name);
         _assignments.AddTo(this);
         _operations.AddTo(this);
+        _wait.AddTo(this);
         AddAgentCheck();
         AddDryRun();
     }
@@ -75,6 +79,13 @@ internal sealed class SetCommand : ChangeCommand
         _operations.ApplyTo(session, item);
         return [item, .. VolumesOf(item).Except(volumes).SelectMany(one => GuestObjects.Uses(item.Name(), one))];
     }
+
+    /// <inheritdoc/>
+    protected override Task<GoalTracker?> PursueAsync(
+        CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation) =>
+        Task.FromResult(_wait.IsGiven(session)
+            ? new GoalTracker(session, $"Changing {changed[0].Name()}", Goal.OfApplied(changed)) { Waits = true }
+            : null);
 
     private static string[] VolumesOf(V1.Object item) =>
         item.Resource?.Agent == Defaults.GuestAgent ? GuestVolumes.Of(item) : [];

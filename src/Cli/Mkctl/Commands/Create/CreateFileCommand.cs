@@ -50,6 +50,10 @@ internal sealed class CreateFileCommand : CreateCommand
         Description = "Replace the content of an existing File. Settings that you omit are kept.",
     };
 
+    private readonly ChoiceOption<OnChange> _onChange = new(
+        "--on-change", "What a change does to the running resources that need it. Default: report.",
+        OnChange.Report, OnChange.Reload, OnChange.Restart);
+
     private LocalFile? _source;
 
     /// <summary>Creates the command.</summary>
@@ -62,6 +66,7 @@ internal sealed class CreateFileCommand : CreateCommand
             Add(option);
         }
 
+        _onChange.AddTo(this);
         AddDryRun();
     }
 
@@ -94,6 +99,7 @@ internal sealed class CreateFileCommand : CreateCommand
         (file.Path, file.Owner, file.Group, file.Mode) = (
             session.Value(_path) ?? file.Path, session.Value(_owner) ?? file.Owner, session.Value(_group) ?? file.Group,
             session.Value(_mode) ?? file.Mode);
+        file.OnChange = _onChange.Read(session) is not OnChange.Unspecified and var given ? given : file.OnChange;
         if (session.Value(_secret) || file.Secret is not null)
         {
             return [IntoSecret(session, all, declared, source), declared];
