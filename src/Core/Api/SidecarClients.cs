@@ -17,6 +17,8 @@ internal static class SidecarClients
 
         public JournalService.JournalServiceClient Journal => new(driver.Invoker);
 
+        public CheckService.CheckServiceClient Checks => new(driver.Invoker);
+
         public NotifyService.NotifyServiceClient Notify => new(driver.Invoker);
 
         public AuthenticationService.AuthenticationServiceClient Authentication => new(driver.Invoker);

@@ -73,6 +73,7 @@ public static class Program
             setup => new FileGrpcService(
                 setup, new FileRecords(setup.Value(filesDirectory), setup.Time),
                 new UnitSources(new SystemdBus(setup.Value(systemBus)))));
+        builder.AddService(Capability.Checks, setup => new CheckGrpcService(setup.Session, setup.Time));
         return await builder.AllowIdle().RunAsync(args);
 
         LsbAgentClass Scripts(DriverSetup setup) => new(setup.Value(initDirectory), Watch(setup), Units(setup));

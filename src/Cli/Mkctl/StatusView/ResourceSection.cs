@@ -124,6 +124,12 @@ internal static class ResourceSection
                 Tone.Warning);
         }
 
+        foreach (var instance in resource.Instances.Where(i => i.Check is { Reason: not "" }))
+        {
+            table.AddNote($"its check does not pass on {instance.Node}: {instance.Check.Reason}", Tone.Warning);
+        }
+
+        table.AddNote(resource.Instances.Any(i => i.ChangedFiles.Count > 0) ? "restart pending" : string.Empty);
         foreach (var instance in resource.Instances.Where(i => i.Detail.Length > 0))
         {
             table.AddNote($"{instance.Node}: {instance.Detail}");

@@ -17,6 +17,7 @@ internal static class UpgradeRule
         snapshot.Objects.Values.Select(item => item switch
         {
             { File.OnChange: not OnChange.Unspecified } => $"onChange of {item.Title()}",
+            { Resource.Check: not null } => $"the check of {item.Title()}",
             _ => null,
         }).OfType<string>();
 }

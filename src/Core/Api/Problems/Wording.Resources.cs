@@ -13,6 +13,11 @@ internal static partial class Wording
             $"{resource} is down: {reason}.",
             $"To see what keeps it from each node: mkctl why {resource}");
 
+    public static Problem ApplicationFails(string resource, string reason) => new(ResourceDown(resource, reason))
+    {
+        Remedy = $"Look at its own log, and at what it needs. After a repair it may need: mkctl restart {resource} --alone",
+    };
+
     public static Problem ResourceDownAsPlanned(string resource, string reason, IEnumerable<string> commands) =>
         new(ResourceDown(resource, reason))
         {

@@ -62,6 +62,7 @@ internal static class InstanceStatuses
             var isKnown = state != RunState.Unclean && status.NotWatchedSince is null;
             status.Detail = isKnown ? NodeAttributes.DetailAt(snapshot, at) : "";
             status.Progress = NodeAttributes.ProgressAt(snapshot, at);
+            status.Check = state == RunState.Started ? CheckRuns.StatusOf(snapshot, at, record) : null;
             new ChangedFiles(snapshot, at, record).AddTo(status);
             yield return status;
         }

@@ -75,6 +75,7 @@ internal static class ResourceStatuses
             Promotable = (resource.Resource.Clone_ ?? group?.Group.Clone_)?.Promotable is not null,
             Database = Databases.Of(resource, other => monitoring.Snapshot.Find(Object.SpecOneofCase.Resource, other)),
             Created = resource.Metadata.Created,
+            Checked = resource.Resource.Check is not null,
             State = RunState.Stopped,
             Obstacles = { obstacles },
             UnknownOn = { blindSpots.Of(name) },

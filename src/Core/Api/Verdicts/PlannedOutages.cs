@@ -33,7 +33,8 @@ internal sealed class PlannedOutages(GetStatusResponse status, ClusterSnapshot s
             || resource.State is RunState.Stopping or RunState.Demoting
             || LastInterruptionOf(resource) > _lastSurprise);
 
-    public bool IsUntroubled(ResourceStatus resource) => !_isTroubled && resource.Failures.Count == 0;
+    public bool IsUntroubled(ResourceStatus resource) => !_isTroubled && resource.Failures.Count == 0
+        && resource.Instances.All(one => one.Check?.State != CheckState.Failing);
 
     /// <summary>Whether its only hosts are drained, or its first start waits for the end of a maintenance.</summary>
     public bool AwaitsOperator(ResourceStatus resource) =>

@@ -2,6 +2,7 @@ using Microkernel.Kernel.Attributes;
 using Microkernel.Kernel.Membership;
 using Microkernel.Kernel.State;
 using Microkernel.Model.Agents;
+using Microkernel.Model.Goals;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 
@@ -42,6 +43,7 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
         var isRequested = availability == Availability.Down
             && (_planned.Include(resource) || (last is { Planned: true } && _planned.IsUntroubled(resource)));
         isTransient |= isRequested && _planned.AwaitsFirstPrimary(resource);
+        isTransient |= isFault && status.Quorate && resource.AwaitsCheck();
         return new Verdict
         {
             Availability = availability,
@@ -69,7 +71,7 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
             return (Availability.Unknown, "it is in maintenance, and is not monitored");
         }
 
-        var running = resource.Instances.Where(instance => Runs(instance) && Doubt(instance) is null).ToList();
+        var running = resource.Instances.Where(Serves).ToList();
         if (resource.Disabled || (demand.Instances == 0 && resource.State != RunState.Started))
         {
             return (running.Count > 0 ? Availability.Degraded : Availability.Unknown,
@@ -108,6 +110,11 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
             return (Availability.Unknown, doubt ?? $"{status.Node} has no quorum, and cannot ask the other nodes");
         }
 
+        if (resource.Instances.FirstOrDefault(one => !Passes(one) && (one.Promoted || !hasReplica)) is { } failing)
+        {
+            return (Availability.Down, Describe(failing));
+        }
+
         var obstacle = demand.Obstacle.Length > 0 ? demand.Obstacle : resource.Reason;
         return (Availability.Down, hasReplica ? Because("no instance is promoted", obstacle)
             : resource.Instances is [var one, ..] ? Describe(one)
@@ -134,6 +141,10 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
                 : null);
     }
 
+    private static bool Serves(InstanceStatus instance) => Runs(instance) && Doubt(instance) is null && Passes(instance);
+
+    private static bool Passes(InstanceStatus instance) => instance.Check is null or { State: CheckState.Passing };
+
     /// <summary>Whether an instance was running when it was last observed.</summary>
     public static bool Runs(InstanceStatus instance) =>
         instance.State is RunState.Started or RunState.Migrating or RunState.Promoting or RunState.Demoting;
@@ -149,12 +160,18 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
         { NotWatchedSince: not null } => $"it is not monitored on {instance.Node}",
         _ when IsUnknown(instance) => $"a probe on {instance.Node} could not find out whether it is active",
         { Unconfirmed: true } => $"it has yet to be probed on {instance.Node}",
+        { Check.State: CheckState.Unspecified } =>
+            Because($"its check has no result on {instance.Node}", instance.Check.Reason),
         _ => null,
     };
 
-    private static string Describe(InstanceStatus instance) => instance.State == RunState.Failed
-        ? $"it has failed on {instance.Node}"
-        : $"it is {instance.State.ToString().ToLowerInvariant()} on {instance.Node}";
+    private static string Describe(InstanceStatus instance) => instance switch
+    {
+        { State: RunState.Failed } => $"it has failed on {instance.Node}",
+        { Check.State: CheckState.Starting } => $"its check has yet to pass on {instance.Node}: {instance.Check.Reason}",
+        { Check.State: CheckState.Failing } => $"its check fails on {instance.Node}: {instance.Check.Reason}",
+        _ => $"it is {instance.State.ToString().ToLowerInvariant()} on {instance.Node}",
+    };
 
     private static string Because(string fact, string cause) => cause.Length == 0 ? fact : $"{fact}, as {cause}";
 }

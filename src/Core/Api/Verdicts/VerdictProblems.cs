@@ -59,6 +59,8 @@ internal static class VerdictProblems
             Availability.Available or Availability.Stopped => null,
             _ when resource.Verdict.Transient => null,
             _ when resource.Verdict.Planned => Wording.ResourceDownAsPlanned(name, reason, CommandsToEnd(status)),
+            Availability.Down when resource.Instances.Any(one => one.Check?.State == CheckState.Failing) =>
+                Wording.ApplicationFails(name, reason),
             Availability.Down => Wording.ResourceDown(name, reason),
             _ when resource.Instances.Any(instance =>
                 found[("Node", instance.Node)].Any(problem => OfSilentNodes.Contains(problem.Code))) => null,

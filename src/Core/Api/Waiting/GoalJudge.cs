@@ -96,7 +96,8 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
     }
 
     /// <summary>The plan does not show what a node does by itself.</summary>
-    private static bool IsUnderWay(ResourceStatus resource) => resource.State is RunState.Stopping or RunState.Starting;
+    private static bool IsUnderWay(ResourceStatus resource) =>
+        resource.State is RunState.Stopping or RunState.Starting || resource.AwaitsCheck();
 
     private IEnumerable<ResourceStatus> Subjects() => goal switch
     {
@@ -141,7 +142,8 @@ internal sealed class GoalJudge(WaitRequest goal, Observation now)
             ? $"{resource.Name} did not come back: its start failed on {failure.Node}: {failure.Reason}"
             : now.Outlook.WhyNowhere(resource.Name) ?? $"{resource.Name} is down: {resource.Verdict.Reason}";
 
-    private IEnumerable<string> OnProbation() => Interrupted.Where(one => ResourceTargets.IsOnProbation(one, _status))
+    private IEnumerable<string> OnProbation() => Interrupted
+        .Where(one => ResourceTargets.IsOnProbation(one, _status) || one.AwaitsCheck())
         .Select(one => $"{one.Name} has only just started");
 
     private IEnumerable<string> NotRestarted() =>

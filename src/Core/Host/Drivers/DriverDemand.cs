@@ -27,7 +27,7 @@ internal sealed class DriverDemand(Dictionary<Capability, Kind> sidecars)
                 device => device.FenceDevice.Agent == BuiltInDevices.Arbiter),
             // A File that is deleted during a maintenance is removed when that ends.
             Capability.Files => snapshot.OfKind(Kind.File).Any() || snapshot.IsInMaintenance(node),
-            Capability.Authentication or Capability.Guests => false,
+            Capability.Authentication or Capability.Guests or Capability.Checks => false,
             Capability.Drill => DrillInputs.Examiner(snapshot) == node,
             Capability.Jobs => StoredJobs.AnyRuns(snapshot),
             _ => !sidecars.TryGetValue(capability, out var kind) || snapshot.OfKind(kind).Any(),

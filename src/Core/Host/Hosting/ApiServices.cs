@@ -43,6 +43,7 @@ internal static class ApiServices
         services.AddController<BlackHoleMonitor>();
         services.AddController<FileFollower>();
         services.AddController<FileCertificates>();
+        services.AddController<CheckFeeder>();
 
         services.AddLeaderController<NodeRemovalController>();
         services.AddLeaderController<SecurityHousekeeping>();
@@ -52,7 +53,7 @@ internal static class ApiServices
             .AddSingleton<HostAnswers>();
         services.AddSingleton<AlertReceivers>();
         services.AddSingleton<Reloader>().AddSingleton<ReloadRequests>().AddAlias<IReportSource, FileFollower>()
-            .AddAlias<IReportSource, FileCertificates>();
+            .AddAlias<IReportSource, FileCertificates>().AddAlias<IReportSource, CheckFeeder>();
         services.AddAlias<IFencingAudit, AuditTrail>();
         services.AddSingleton<NodeForwarder>();
         services.AddSingleton<DrillRouter>().AddSingleton<DrillDriverChecks>().AddSingleton<DrillWarnings>()

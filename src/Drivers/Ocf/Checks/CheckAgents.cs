@@ -7,6 +7,9 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>The agents of the class "check", and what their descriptions share.</summary>
 internal static class CheckAgents
 {
+    public static IReadOnlyList<ICheck> Kinds { get; } =
+        [new CommandCheck(), new PortCheck(), new UrlCheck(), new LinkCheck()];
+
     /// <param name="folder">For their notes; it is emptied when the host boots.</param>
     /// <param name="time">The clock.</param>
     public static FixedAgentClass<IResourceAgent> Create(string folder, TimeProvider time)
@@ -14,11 +17,10 @@ internal static class CheckAgents
         var results = new ResourceNotes(Path.Combine(folder, "checks"));
         return new(
             "check",
-            new CheckAgent(new CommandCheck(), results, time),
-            new CheckAgent(new PortCheck(), results, time),
-            new CheckAgent(new UrlCheck(), results, time),
-            new CheckAgent(new LinkCheck(), results, time),
-            new NotifyAgent(new ResourceNotes(Path.Combine(folder, "notified")), results, time));
+            [
+                .. Kinds.Select(check => new CheckAgent(check, results, time)),
+                new NotifyAgent(new ResourceNotes(Path.Combine(folder, "notified")), results, time),
+            ]);
     }
 
     public static Parameter Required(string name, string summary, ParameterType type = ParameterType.String) =>

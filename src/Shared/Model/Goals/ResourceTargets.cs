@@ -82,6 +82,7 @@ public static class ResourceTargets
         { State: not RunState.Started } => StateOf(resource),
         { Managed: true, Verdict: { } verdict } when !verdict.Availability.Serves() =>
             $"{resource.Name} is {verdict.Availability.Word()}: {verdict.Reason}",
+        _ when resource.AwaitsCheck() => $"the check of {resource.Name} has yet to pass",
         _ when IsOnProbation(resource, status) => $"{resource.Name} has only just started",
         _ => null,
     };

@@ -20,6 +20,10 @@ public static class StatusQueries
         .Where(instance => instance.State == RunState.Started && (instance.Promoted || !resource.Cloned))
         .Select(instance => instance.Node);
 
+    /// <summary>Tells whether the check of a resource still has time for its first pass.</summary>
+    public static bool AwaitsCheck(this ResourceStatus resource) => resource.Instances
+        .Any(one => one.Check is { State: CheckState.Starting } or { State: CheckState.Unspecified, Reason: "" });
+
     /// <summary>Tells whether only some of the nodes vote.</summary>
     public static bool HasChosenVoters(this GetStatusResponse status) =>
         status.Nodes.Count > Math.Max(AllVoteMax, status.Voters) && status.Nodes.Any(node => node.Voter);

@@ -1,3 +1,4 @@
+using Microkernel.Model.Goals;
 using Microkernel.Model.Verdicts;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
@@ -16,20 +17,19 @@ internal static class Interruptions
     /// <summary>Takes an event, after the incidents have.</summary>
     public static void Take(NotifyState state, Event happened, GetStatusResponse status)
     {
-        if (happened.Code is not ("OperationStarted" or "OperationSucceeded")
+        if (happened.Code is not ("OperationStarted" or "OperationSucceeded" or "CheckPassed")
             || status.Resources.FirstOrDefault(one => one.Name == happened.About.Name) is not { } resource)
         {
             return;
         }
 
         // Instances of a clone come and go with their nodes while the others serve.
-        var (ends, resumes) = resource.Cloned ? ("demote", "promote") : ("stop", "start");
-        var step = (happened.Code, happened.Facts.GetValueOrDefault("operation"));
-        if (step == ("OperationStarted", ends) && state.Interrupted.Count < Outages.Max)
+        var ends = resource.Cloned ? "demote" : "stop";
+        if ((happened.Code, happened.Operation) == ("OperationStarted", ends) && state.Interrupted.Count < Outages.Max)
         {
             state.Interrupted.TryAdd(resource.Name, happened.Time);
         }
-        else if (step == ("OperationSucceeded", resumes))
+        else if (happened.Resumes(resource) && (!resource.Cloned || happened.Operation == "promote"))
         {
             state.Interrupted.Remove(resource.Name);
         }
@@ -54,7 +54,7 @@ internal static class Interruptions
         foreach (var (name, stopped) in state.Interrupted.ToList())
         {
             var resource = status.Resources.FirstOrDefault(one => one.Name == name);
-            var serves = resource is { State: RunState.Started }
+            var serves = resource is { State: RunState.Started } && !resource.AwaitsCheck()
                 && (!resource.Promotable || resource.Instances.Any(instance => instance.Promoted));
             if (resource is null || resource.EffectiveAvailability() == Availability.Stopped
                 || (serves && status.Time.Since(stopped) >= StatusLag))

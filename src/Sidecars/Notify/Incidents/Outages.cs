@@ -21,15 +21,15 @@ internal static class Outages
         switch (cause.Code)
         {
             case "NodeSilent" or "NodeLost" or "FencingStarted" or "QuorumLost":
-                Losses.Take(incident, LostAt(cause));
+                Losses.Take(incident, cause.Moment);
                 break;
             case HostRestarts.Code:
                 incident.HasLoss = true;
                 break;
-            case "MonitorFailed":
-                Begin(incident, cause.About.Name, cause.Time);
+            case "MonitorFailed" or "CheckFailed":
+                Begin(incident, cause.About.Name, cause.Moment);
                 break;
-            case "OperationFailed" when OperationOf(cause) is "start" or "promote":
+            case "OperationFailed" when cause.Operation is "start" or "promote":
                 Begin(incident, cause.About.Name, incident.HasLoss ? null : cause.Time);
                 break;
         }
@@ -38,14 +38,15 @@ internal static class Outages
     /// <summary>Takes any other event: stops begin outages, starts and promotions end them.</summary>
     public static void TakeOperation(NotifyState state, Event happened, GetStatusResponse status)
     {
-        var operation = OperationOf(happened);
-        var ends = happened.Code == "OperationSucceeded" && operation is "start" or "promote";
-        if (!ends && !(happened.Code == "OperationStarted" && operation is "stop" or "demote"))
+        if (happened.Code is not ("OperationStarted" or "OperationSucceeded" or "CheckPassed")
+            || status.Resources.FirstOrDefault(resource => resource.Name == happened.About.Name) is not { } resource)
         {
             return;
         }
 
-        if (status.Resources.FirstOrDefault(resource => resource.Name == happened.About.Name) is not { } resource)
+        var operation = happened.Operation;
+        var ends = happened.Resumes(resource);
+        if (!ends && !(happened.Code == "OperationStarted" && operation is "stop" or "demote"))
         {
             return;
         }
@@ -72,7 +73,7 @@ internal static class Outages
                 // The start of a replica does not bring the primary back.
                 if (last is { Until: null } && (operation == "promote" || !resource.Promotable || !IsDown(resource)))
                 {
-                    (last.Until, last.Node) = (happened.Time, happened.Node);
+                    (last.Until, last.Node) = (happened.Moment, happened.Node);
                     incident.ReportedDown.Remove(resource.Name);
                 }
             }
@@ -158,16 +159,11 @@ internal static class Outages
     public static bool IsAllUp(GetStatusResponse status) => status.Quorate && !status.Resources.Any(IsDown)
         && status.Nodes.All(node => node.State is not (NodeState.Unclean or NodeState.Unknown));
 
-    private static Timestamp LostAt(Event cause) =>
-        long.TryParse(cause.Facts.GetValueOrDefault("silence_ms"), out var silence)
-            ? cause.Time - TimeSpan.FromMilliseconds(silence).ToDuration()
-            : cause.Time;
-
     /// <summary>The events of a failover arrive late if the quorum was lost just after it.</summary>
     private static Timestamp? EarlierLoss(Incident incident, Timestamp started) =>
         incident.Lost is not null && started < incident.Lost
             ? incident.Facts.Causes.Where(cause => cause.Code is "NodeSilent" or "NodeLost" && cause.Time <= started)
-                .Min(LostAt)
+                .Min(cause => cause.Moment)
             : null;
 
     /// <summary>What is unknown counts as down, unless it was running when it was last seen.</summary>
@@ -186,8 +182,6 @@ internal static class Outages
         incident.DueSince is not null || incident is { Reported: Severity.Critical, Settled: false };
 
     private static bool IsForLostQuorum(Event happened) => happened.Facts.GetValueOrDefault("cause") == "quorum-lost";
-
-    private static string? OperationOf(Event happened) => happened.Facts.GetValueOrDefault("operation");
 
     private static Outage? Begin(Incident incident, string resource, Timestamp? since)
     {

@@ -30,7 +30,7 @@ internal static class Topics
             or "NodeRestarted" or "SelfFencing"
             or "SelfFenced" or "CutOffFromStorage" or HostRestarts.Code, var node) => OfNode(node),
         ("MK-RESOURCE-FAILED" or "MK-RESOURCE-DOWN" or "MK-RESOURCE-FAILURES" or "OperationFailed"
-            or "MonitorFailed" or "MoveFailed", var resource) =>
+            or "MonitorFailed" or "CheckFailed" or "MoveFailed", var resource) =>
             OfResource(resource),
         ("MK-IN-TRANSITION", _) => Transition,
         ("MK-FENCE-DEVICE" or "FenceDeviceFailed", var device) => $"device/{device}",

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Globalization;
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
@@ -16,16 +17,24 @@ internal sealed class OperationOptions
     private readonly Option<KeyValuePair<string, string>[]> _limits = OptionValues.Pairs(
         "--limit", "OPERATION=TIME", "Timeout of an operation, such as start=2m. Repeat it for other operations.");
 
+    private readonly Option<string?> _check = new("--check")
+    {
+        Description = "Count it as down while this fails: a URL, a TCP port, or a shell command. '' removes the check.",
+        HelpName = "CHECK",
+    };
+
     /// <summary>Adds them to a command.</summary>
     public void AddTo(Command command)
     {
+        command.Add(_check);
         command.Add(_monitor);
         command.Add(_limits);
     }
 
     /// <summary>Returns whether the user gave one.</summary>
     public bool IsGiven(CommandSession session) =>
-        session.Value(_monitor) is not null || session.Value(_limits) is { Length: > 0 };
+        session.Value(_check) is not null || session.Value(_monitor) is not null
+        || session.Value(_limits) is { Length: > 0 };
 
     /// <summary>Changes the operations of a resource as the user wants; the others stay.</summary>
     /// <exception cref="CommandFailure">It is no resource, or an operation or time is not understood.</exception>
@@ -38,7 +47,12 @@ internal sealed class OperationOptions
 
         var resource = item.Resource
             ?? throw CommandFailure.Usage(
-                "--monitor and --limit", item.Title(), "a resource: a group has no operations");
+                "--check, --monitor and --limit", item.Title(), "a resource: a group has no operations");
+        if (session.Value(_check) is { } check)
+        {
+            resource.Check = check.Length == 0 ? null : WithTarget(resource.Check ?? new(), check);
+        }
+
         if (session.Value(_monitor) is { } interval)
         {
             Find(resource, Operation.Monitor).Interval = Duration.FromTimeSpan(interval);
@@ -59,6 +73,11 @@ internal sealed class OperationOptions
                 : throw CommandFailure.Usage("--limit", $"{name}={text}", "a duration above 0, such as 30s or 2m");
         }
     }
+
+    private static CheckSpec WithTarget(CheckSpec check, string target) =>
+        uint.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out var port) ? new(check) { Port = port }
+        : target.Split(' ')[0].Contains("://", StringComparison.Ordinal) ? new(check) { Url = target }
+        : new(check) { Command = target, Host = "" };
 
     private static OperationSpec Find(ResourceSpec resource, Operation operation)
     {

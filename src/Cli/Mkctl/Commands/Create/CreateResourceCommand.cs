@@ -61,6 +61,7 @@ internal sealed class CreateResourceCommand : CreateCommand
     [
         ("mkctl create resource ip ocf:heartbeat:IPaddr2 ip=10.0.0.5 --group shop", "An address, first in a new group."),
         ("mkctl create resource web systemd:apache2 --group shop --monitor 10s", "A web server that follows it."),
+        ("mkctl create resource app systemd:shop --check http://127.0.0.1:8000/", "It is down while that fails."),
         ("mkctl create resource db lsb:postgresql --limit start=2m --wait", "Ends when it runs."),
         ("mkctl create resource cache ocf:heartbeat:redis --promotable --notify", "A primary and its replicas."),
     ];

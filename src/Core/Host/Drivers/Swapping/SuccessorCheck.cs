@@ -23,8 +23,8 @@ internal static class SuccessorCheck
         }
 
         var before = old.Handshake!;
-        // The way back to a version without Files stays open; status reports those that are then not written.
-        if (Missing(before.Capabilities.Where(one => one != Capability.Files), after.Capabilities) is { } capability)
+        // The way back to the previous release stays open; the status reports the checks that then do not run.
+        if (Missing(before.Capabilities.Where(one => one != Capability.Checks), after.Capabilities) is { } capability)
         {
             throw new SwapFailedException($"version {after.Version} lacks the capability {capability}");
         }

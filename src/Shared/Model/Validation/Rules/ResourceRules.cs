@@ -23,6 +23,11 @@ internal static class ResourceRules
             problems.Add(o, "spec.instanceName", resource.InstanceName, "Not a name", ObjectNames.Expected);
         }
 
+        if (resource.Check is { } check)
+        {
+            CheckRules.Check(o, check, problems);
+        }
+
         ParameterRules.CheckSecretsApart(
             o, resource.Parameters.Keys, resource.SecretParameters.Keys, "spec.secretParameters", problems);
         var seen = new HashSet<(Operation, Role, uint)>();
