@@ -64,6 +64,11 @@ public static class Program
         builder.AddResources(Units);
         builder.AddResources(setup => CheckAgents.Create(setup.Value(stateDirectory), setup.Time));
         builder.AddResources(setup => new ServiceAgentClass(Scripts(setup), Units(setup)));
+        builder.AddResources(setup => new FixedAgentClass<IResourceAgent>(
+            ScheduledJobAgent.Class,
+            new ScheduledJobAgent(
+                new JobUnit(new SystemdBus(setup.Value(systemBus)), setup.Session),
+                Path.Combine(setup.Value(stateDirectory), "jobs"), setup.Time)));
         builder.CheckHost(setup =>
             new OcfHostCheck(new(new UnitFiles(setup.Value(systemdDirectory))), Watch(setup), setup.Time));
         builder.CheckConflicts(setup =>

@@ -30,7 +30,7 @@ internal sealed record DiskRecord(string Declaration, string Disk)
         text.Split('\n') is [var first, var disk] && first == declaration ? new(first, disk) : null;
 
     private static StoredText KeyOf(IDriverSession session, string pool) =>
-        new(session, $"disks/{pool}/{session.Node}");
+        new(session, $"drbd/disks/{pool}/{session.Node}");
 
     private static async Task<string> DeclarationAsync(
         IDriverSession session, string pool, string path, CancellationToken deadline)

@@ -9,7 +9,7 @@ internal sealed class VolumeCreation(string name, DrbdParts parts, IDriverSessio
 {
     private static readonly TimeSpan UnmapPatience = TimeSpan.FromMinutes(1);
 
-    private readonly StoredText _stored = new(session, $"content/{name}");
+    private readonly StoredText _stored = new(session, $"drbd/content/{name}");
 
     /// <summary>Whether it may lack its content. A file, so that a restarted driver knows without the store.</summary>
     public bool IsPending => File.Exists(PendingMark);
@@ -106,7 +106,7 @@ internal sealed class VolumeCreation(string name, DrbdParts parts, IDriverSessio
     }
 
     /// <summary>Holds how many MiB of a node's new copy are zeros.</summary>
-    private StoredText ErasingOn(string node) => new(session, $"erased/{name}/{node}");
+    private StoredText ErasingOn(string node) => new(session, $"drbd/erased/{name}/{node}");
 
     private async Task<bool> AreErasedAsync(IEnumerable<string> nodes, long sizeMiB, CancellationToken ended) =>
         (await Task.WhenAll(nodes.Select(node => ErasingOn(node).ReadAsync(ended))))

@@ -25,7 +25,7 @@ internal sealed class VolumeNumbers(IDriverSession session)
 
     private async Task<string[]> ChangeAsync(Func<string[], string[]> change, CancellationToken deadline)
     {
-        var stored = await new StoredText(session, "volumes")
+        var stored = await new StoredText(session, "drbd/volumes")
             .ChangeAsync(text => string.Join('\n', change(text.Split('\n'))), deadline);
         return stored.Split('\n');
     }

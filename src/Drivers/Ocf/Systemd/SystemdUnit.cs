@@ -70,6 +70,7 @@ internal sealed class SystemdUnit(
             await bus.ReloadAsync(ct);
         }
 
+        TimerStamps.Renew(before);
         await triggers.ResumeAsync(name, ct);
         var job = await bus.RunJobAsync("StartUnit", name, ct);
         var (found, state) = await JudgeAsync(isProbe: false, ct);

@@ -91,6 +91,7 @@ public static class Headlines
         ["MK-RESTART-PENDING"] = "% has a restart pending",
         ["MK-RING-FAULT"] = "Ring % has a fault",
         ["MK-SAME-SERVICE"] = "% is declared under two names",
+        ["MK-SCHEDULED-JOB"] = "The job % needs attention",
         ["MK-SCRIPT-FAILED"] = "A script of % has failed",
         ["MK-SHARED-IDENTITY"] = "% shares its identity with another node",
         ["MK-STARTS-AT-BOOT"] = "% starts by itself at boot",

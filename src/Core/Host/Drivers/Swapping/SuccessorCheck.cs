@@ -23,13 +23,13 @@ internal static class SuccessorCheck
         }
 
         var before = old.Handshake!;
-        // The way back to the previous release stays open; the status reports the checks that then do not run.
+        // The way back to the previous release stays open; the status reports the checks and jobs that it lacks.
         if (Missing(before.Capabilities.Where(one => one != Capability.Checks), after.Capabilities) is { } capability)
         {
             throw new SwapFailedException($"version {after.Version} lacks the capability {capability}");
         }
 
-        if (Missing(before.AgentClasses, after.AgentClasses) is { } agentClass)
+        if (Missing(before.AgentClasses.Where(one => one != "schedule"), after.AgentClasses) is { } agentClass)
         {
             throw new SwapFailedException($"version {after.Version} lacks the agents of class '{agentClass}'");
         }

@@ -1,14 +1,15 @@
 using Etcdserverpb;
 using Google.Protobuf;
 using Grpc.Core;
-using Microkernel.Driver;
 
-namespace Microkernel.Drivers.Drbd;
+namespace Microkernel.Driver;
 
-/// <summary>One key of the driver in the cluster's store. An empty text stands for a key that is not there.</summary>
-internal sealed class StoredText(IDriverSession session, string name)
+/// <summary>One key of a driver in the cluster's store. An empty text stands for a key that is not there.</summary>
+/// <param name="session">Knows this node's core.</param>
+/// <param name="name">The driver's name, a slash, and the rest of the key.</param>
+public sealed class StoredText(IDriverSession session, string name)
 {
-    private readonly ByteString _key = ByteString.CopyFromUtf8($"/drivers/drbd/{name}");
+    private readonly ByteString _key = ByteString.CopyFromUtf8($"/drivers/{name}");
 
     public Task<string> ReadAsync(CancellationToken deadline) => ChangeAsync(text => text, deadline);
 
