@@ -35,6 +35,10 @@ internal static class ApiTables
     public static readonly Table<string, V1.Notification> Incidents =
         new("incidents/", Name, V1.Notification.Parser) { IsInSnapshot = false, RowsMax = 200 };
 
+    /// <summary>The downtimes that have ended, by the number of their page with leading zeros.</summary>
+    public static readonly Table<string, DowntimePage> Downtimes =
+        new("downtimes/", Name, DowntimePage.Parser) { IsInSnapshot = false, RowsMax = 20_000 };
+
     /// <summary>Jobs, by id.</summary>
     public static readonly Table<string, V1.Job> Jobs = new("jobs/", Name, V1.Job.Parser);
 
@@ -43,7 +47,7 @@ internal static class ApiTables
 
     public static readonly IReadOnlyList<Table> All =
     [
-        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify, Incidents, Jobs, Backups,
+        Tokens, Issued, Revoked, Trust, Audit, Authority, Drill, Notify, Incidents, Downtimes, Jobs, Backups,
     ];
 
     extension(ClusterSnapshot snapshot)

@@ -2,6 +2,7 @@ using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Notify.Delivery;
+using Microkernel.Notify.Downtimes;
 using Microkernel.Notify.Incidents;
 using Microkernel.Notify.Scripts;
 using Microkernel.Notify.V1;
@@ -87,11 +88,13 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
             _alone.Save(new NotifyState());
         }
 
+        DowntimePage? downtimes = null;
         if (request.Status is { } status)
         {
             _sender.Deliver(request.State.Outbox, request.Receivers);
             IncidentTracker.Advance(next, status, [.. HostRestarts.Take(
                 next, status, request.Boots), .. request.Events], request.Receivers);
+            downtimes = Bookkeeper.Advance(next, status, request.Events);
         }
         var reports = next.Outbox.Select(letter => letter.Notification)
             .ExceptBy(request.State.Outbox.Select(letter => letter.Notification.Id), report => report.Id).ToList();
@@ -99,7 +102,9 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
         // What this node delivered is done, whichever node sends now.
         _sender.Prune(next.Outbox, request.Receivers);
         _failures.Show(next, _session.Node, request.Receivers, sends: request.Status is not null);
-        return next.Equals(request.State) ? new() : new() { State = next, Reports = { reports } };
+        return next.Equals(request.State)
+            ? new()
+            : new() { State = next, Reports = { reports }, Downtimes = downtimes };
     }
 
     private void ObserveWithoutQuorum(ObserveRequest request)

@@ -39,6 +39,7 @@ internal static class CommandTree
         AddChanges(root, environment);
         root.Add(new EventsCommand(environment));
         root.Add(new IncidentsCommand(environment));
+        root.Add(new AvailabilityCommand(environment));
         root.Add(new MoveCommand(environment));
         root.Add(new RebalanceCommand(environment));
         root.Add(new CancelCommand(environment));

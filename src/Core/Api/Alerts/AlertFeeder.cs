@@ -81,10 +81,14 @@ internal sealed class AlertFeeder(
         }
 
         var reports = answer.Reports.Reverse().DistinctBy(report => report.Incident).Take(Transaction.BatchMax);
-        await writer.CommitAsync(
-            new Transaction().IfUnchanged(ApiTables.Notify, snapshot).Put(ApiTables.Notify, answer.State)
-                .Add(reports.Select(report => ApiTables.Incidents.Put(report.Incident, report))),
-            limit.Token);
+        var write = new Transaction().IfUnchanged(ApiTables.Notify, snapshot).Put(ApiTables.Notify, answer.State)
+            .Add(reports.Select(report => ApiTables.Incidents.Put(report.Incident, report)));
+        if (answer is { Downtimes: { } page, State.Ledger: { } ledger })
+        {
+            write.Put(ApiTables.Downtimes, $"{ledger.Pages:D12}", page);
+        }
+
+        await writer.CommitAsync(write, limit.Token);
         return true;
     }
 

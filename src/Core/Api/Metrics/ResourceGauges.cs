@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Microkernel.Api.Verdicts;
 using Microkernel.Kernel.State;
+using Microkernel.Model.Reports;
 using Microkernel.Model.Verdicts;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -58,12 +59,24 @@ internal static class ResourceGauges
                 (int)(tracker.Current.Find(Object.SpecOneofCase.Resource, resource.Name)?.Resource.MigrationThreshold
                     ?? 0),
                 Name(resource))]);
+        // Labels: service, kind.
+        meter.CreateObservableCounter(
+            "microkernel_service_downtime_seconds_total", () => Downtimes(tracker.Current, status.Current),
+            description: "How long a group, database or other resource has been down: planned, unplanned or unknown.");
 
         void Add(string name, string description, Func<ResourceStatus, IEnumerable<Measurement<int>>> read) =>
             meter.CreateObservableGauge(name, () => IsLeader(status.Current)
                 ? status.Current.Resources.SelectMany(read)
                 : [], description: description);
     }
+
+    private static IEnumerable<Measurement<double>> Downtimes(ClusterSnapshot snapshot, GetStatusResponse status) =>
+        from account in (IsLeader(status) ? snapshot.Notifications?.Ledger?.Services : null) ?? []
+        where account.Value.Deleted is null
+        from kind in new[] { DowntimeKind.Planned, DowntimeKind.Unplanned, DowntimeKind.Unknown }
+        select new Measurement<double>(
+            account.Value.Total(kind, status.Time).TotalSeconds, new("service", account.Key),
+            new("kind", kind.ToString().ToLowerInvariant()));
 
     private static bool IsLeader(GetStatusResponse status) => status.Quorate && status.Leader == status.Node;
 

@@ -241,6 +241,7 @@ internal static class CoreHost
         app.MapUntyped<OperationServiceImpl>(audit);
         app.MapUntyped<EventServiceImpl>();
         app.MapUntyped<IncidentServiceImpl>();
+        app.MapUntyped<AvailabilityServiceImpl>();
         app.MapUntyped<JobServiceImpl>(audit);
         app.MapUntyped<FencingServiceImpl>();
         app.MapUntyped<DrillServiceImpl>(audit);

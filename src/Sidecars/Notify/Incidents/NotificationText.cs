@@ -225,7 +225,7 @@ internal static class NotificationText
     private static string Headline(string text) =>
         Cut(text.ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.'), HeadlineCharacters);
 
-    private static string Cut(string text, int length) =>
+    public static string Cut(string text, int length) =>
         text.Length <= length ? text : text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)] + "...";
 
     private static string Span(TimeSpan span) => span.TotalSeconds < 60
