@@ -28,6 +28,11 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Host_FoundOff_IsSaidToHaveLostPower() => Assert.Equal(
+        ["CRITICAL: a lost power; web back after 1.5 s"],
+        _night.Loses("a").Pass(1).Fences("a", foundOff: true).Pass(60).Subjects);
+
+    [Fact]
     public void Failover_WithTheWarningsThatFollowFromIt_IsStillTwoMessages()
     {
         _night.Loses("a").Pass(1).Fences("a").Pass(20).Has("MK-DRILL", Severity.Warning, "b")

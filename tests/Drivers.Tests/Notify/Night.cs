@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Notify.Downtimes;
 using Microkernel.Notify.Incidents;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
@@ -41,6 +42,8 @@ internal sealed class Night
 
     public List<Letter> Letters { get; } = [];
 
+    public List<Downtime> Downtimes { get; } = [];
+
     public IEnumerable<string> Subjects => Letters.Select(letter => letter.Notification.Summary["[office] ".Length..]);
 
     public Night Pass(int seconds)
@@ -57,6 +60,7 @@ internal sealed class Night
 
                 IncidentTracker.Advance(
                     State, Status, [.. HostRestarts.Take(State, Status, Boots), .. _events], Receivers);
+                Downtimes.AddRange(Bookkeeper.Advance(State, Status, _events)?.Downtimes ?? []);
                 _events.Clear();
                 State = NotifyState.Parser.ParseFrom(Google.Protobuf.MessageExtensions.ToByteArray(State));
             }
@@ -125,9 +129,9 @@ internal sealed class Night
             .Happens("FencingStarted", Severity.Warning, node).Has("MK-NODE-UNCLEAN", Severity.Critical, node);
     }
 
-    public Night Fences(string node) =>
-        Happens("FencingSucceeded", Severity.Warning, node).HasNo("MK-NODE-UNCLEAN")
-            .Has("MK-NODE-OFFLINE", Severity.Warning, node).StartsWeb();
+    public Night Fences(string node, bool foundOff = false) =>
+        Happens("FencingSucceeded", Severity.Warning, node, "found_off", foundOff ? "true" : "false")
+            .HasNo("MK-NODE-UNCLEAN").Has("MK-NODE-OFFLINE", Severity.Warning, node).StartsWeb();
 
     public Night StartsWeb()
     {
