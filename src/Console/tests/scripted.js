@@ -119,7 +119,7 @@ function failure(code, typed, text = "refused") {
 }
 
 const reads =
-  /\/(GetCaller|WatchStatus|Watch|List|ListEvents|ListIncidents|ListHistory|ListGuests|GetPlan|GetAgent|GetDriver|GetHostLoad)$/;
+  /\/(GetCaller|WatchStatus|Watch|List|ListEvents|ListIncidents|GetAvailability|ListHistory|ListGuests|GetPlan|GetAgent|GetDriver|GetHostLoad)$/;
 
 /** What each role may call besides those, as far as the tests need it. */
 const granted = {
@@ -144,6 +144,7 @@ const answersOf = (world, declare) => ({
       .map(({ content }) => ({ event: content.value })),
   ListHistory: (request) =>
     world.hasJournal === false ? unavailable : recall(world.history ?? [], request).map((value) => ({ answer: { case: "record", value } })),
+  GetAvailability: () => ({ services: world.availability ?? [] }),
   ListIncidents: () => (world.incidents ?? []).map((incident) => ({ incident })),
   ListFencings: () => ({ fencings: world.fencings }),
   ListGuests: () => ({ guests: world.guests }),

@@ -12,6 +12,7 @@ import { serve } from "./scripted.js";
 import { visit } from "./visit.js";
 import { busy, crisis, node, office, resource, status } from "./worlds.js";
 import "./truth/actions.js";
+import "./truth/availability.js";
 import "./truth/previews.js";
 import "./truth/reports.js";
 import "./truth/roles.js";

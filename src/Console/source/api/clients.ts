@@ -2,6 +2,7 @@
 import { Code, ConnectError, createClient, type Interceptor } from "@connectrpc/connect";
 import { createGrpcWebTransport } from "@connectrpc/connect-web";
 import { KV, Maintenance } from "../../generated/etcdserverpb/rpc_pb.js";
+import { AvailabilityService } from "../../generated/microkernel/v1/availability_pb.js";
 import { DrillService } from "../../generated/microkernel/v1/drill_service_pb.js";
 import { EventService } from "../../generated/microkernel/v1/event_pb.js";
 import { FencingService } from "../../generated/microkernel/v1/fencing_service_pb.js";
@@ -56,6 +57,7 @@ const transport = createGrpcWebTransport({
 /** For streams, and for fencing, which takes as long as the device does. */
 export const patient = { timeoutMs: 0 };
 
+export const availability = createClient(AvailabilityService, transport);
 export const cluster = createClient(ClusterService, transport);
 export const drills = createClient(DrillService, transport);
 export const events = createClient(EventService, transport);

@@ -16,6 +16,7 @@ import { SecretsPage } from "../configuration/SecretsPage";
 import { SettingsPage } from "../configuration/SettingsPage";
 import { TokensPage } from "../configuration/TokensPage";
 import { FencingPage } from "../fencing/FencingPage";
+import { AvailabilityPage } from "../history/AvailabilityPage";
 import { HistoryPage } from "../history/HistoryPage";
 import { JobPage } from "../jobs/JobPage";
 import { JobsPage } from "../jobs/JobsPage";
@@ -55,6 +56,7 @@ export const pages: ReadonlyMap<string, PageEntry> = new Map(
     storage: { title: "Storage", icon: icons.StorageIcon, show: () => <StoragePage /> },
     jobs: { title: "Jobs", icon: icons.JobIcon, needs: JobService.method.listJobs, show: () => <JobsPage /> },
     history: { title: "History", icon: icons.HistoryIcon, keeps: true, show: () => <HistoryPage /> },
+    availability: { title: "Availability", icon: icons.AvailabilityIcon, keeps: true, show: (month) => <AvailabilityPage month={month} /> },
     "what-if": { title: "What if", icon: icons.WhatIfIcon, keeps: true, show: () => <WhatIfPage /> },
     drill: { title: "Drill", icon: icons.DrillIcon, show: () => <DrillPage /> },
     constraints: { title: "Constraints", icon: icons.ConstraintIcon, show: () => <ConstraintsPage /> },

@@ -8,6 +8,7 @@ export {
   Ellipsis as MoreIcon,
   FileText as FileIcon,
   FlaskConical as WhatIfIcon,
+  Gauge as AvailabilityIcon,
   HardDrive as StorageIcon,
   KeyRound as TokenIcon,
   Layers as GroupIcon,

@@ -138,7 +138,7 @@ function State({ resource, named }: { resource: ResourceStatus; named: boolean }
         </p>
       ))}
       {resource.instances
-        .filter((one) => resource.cloned || one.progress)
+        .filter((one) => resource.cloned || one.progress || one.detail)
         .map((one) => (
           <p key={`${one.node} ${one.name}`}>
             {one.name !== resource.name && `${one.name}: `}
