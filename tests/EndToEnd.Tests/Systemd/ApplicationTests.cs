@@ -5,7 +5,7 @@ using Microkernel.V1;
 
 namespace Microkernel.EndToEnd.Tests.Systemd;
 
-/// <summary>An application with a check, a proxy after it, and a job, as docs/operator-guide/services.md has them.</summary>
+/// <summary>An application with a check, a proxy after it, and a job, as in docs/operator-guide/services.md.</summary>
 public sealed class ApplicationTests : LabTest
 {
     /// <summary>It answers with the status that its release names, or with 500 while a file in /run exists.</summary>
@@ -114,7 +114,7 @@ public sealed class ApplicationTests : LabTest
     private static async Task ReloadAndRestartAloneAsync(SystemdHost host)
     {
         var app = await ProcessOfAsync(host, "shop");
-        Assert.Contains("restart pending", await DeployAsync(host, "201", "mkctl status || :"), StringComparison.Ordinal);
+        Assert.Matches("restart pending", await DeployAsync(host, "201", "mkctl status || :"));
 
         var status = await host.ShellAsync("mkctl reload app; ls /run/shop-reloaded; mkctl status || :", Cancellation);
         Assert.DoesNotContain("restart pending", status, StringComparison.Ordinal);

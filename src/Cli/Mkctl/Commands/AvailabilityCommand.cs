@@ -24,7 +24,7 @@ internal sealed class AvailabilityCommand : ClusterCommand
         new("--month") { Description = "A month, such as 2027-01. Default: this one.", HelpName = "MONTH" };
 
     private readonly Option<string?> _since =
-        new("--since") { Description = "The beginning of another period, such as 90d or 2027-01-01.", HelpName = "TIME" };
+        new("--since") { Description = "Where another period begins, such as 90d or 2027-01-01.", HelpName = "TIME" };
 
     private readonly Option<string?> _until =
         new("--until") { Description = "The end of that period. Default: now.", HelpName = "TIME" };

@@ -7,10 +7,10 @@ internal static partial class CommandGroups
 {
     public static IReadOnlyList<(string Purpose, string Commands)> All { get; } =
     [
-        ("see the state", "status why events get incidents plan version"),
+        ("see the state", "status why events get incidents availability plan version"),
         ("change the configuration", "create set edit apply delete rename label diff explain"),
         ("operate resources",
-            "move rebalance restart enable disable ban unban cleanup refresh manage unmanage cancel job"),
+            "move rebalance restart reload enable disable ban unban cleanup refresh manage unmanage cancel job"),
         ("operate nodes", "standby unstandby maintenance node cluster fence"),
         ("manage storage and guests", "pool volume vm drbd md postgres gateway"),
         ("manage drivers and notifications", "driver agent notify"),

@@ -16,7 +16,8 @@ internal sealed record SimilarCommands(
                 new("why", "why a resource runs where it does, or ran there (--at)"),
             ],
             [
-                new("incidents", "how long services were down"),
+                new("incidents", "what went wrong"),
+                new("availability", "how long services were down in a month"),
                 new("history", "an earlier period, or while the cluster is down"),
                 new("logs", "what a resource's agent printed"),
                 new("audit", "who made a change"),

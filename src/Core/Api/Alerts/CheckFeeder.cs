@@ -46,7 +46,7 @@ internal sealed class CheckFeeder(
         _hasChecks = CheckRuns.AreDeclared(snapshot);
         var wanted = (
             from copy in _hasChecks ? local.MaybeActive() : []
-            where copy.Record.State == RecordedState.Started
+            where copy.Record is { State: RecordedState.Started, MigratedTo: "" }
                 && copy.Record.Unfinished?.Order is not (PendingOrder.Start or PendingOrder.Stop)
             let check = snapshot.DeclarationOf(copy.Resource)?.Resource.Check
             where check is not null

@@ -41,6 +41,7 @@ internal sealed class FileFollower(
         }
 
         foreach (var (instance, record, change) in due.Where(one => quorum.HasQuorum && !_busy.Contains(one.Resource)
+            && one.Record.Incarnation == self.Incarnation
             && _tried.GetValueOrDefault(one.Resource) != one.Change.Versions))
         {
             var obstacle = ReloadPolicy.Against(snapshot, At(instance), record, change.Action == OnChange.Restart);

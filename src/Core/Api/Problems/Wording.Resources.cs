@@ -15,7 +15,7 @@ internal static partial class Wording
 
     public static Problem ApplicationFails(string resource, string reason) => new(ResourceDown(resource, reason))
     {
-        Remedy = $"Look at its own log, and at what it needs. After a repair it may need: mkctl restart {resource} --alone",
+        Remedy = $"Look at its own log and at what it needs, then perhaps: mkctl restart {resource} --alone",
     };
 
     public static Problem ResourceDownAsPlanned(string resource, string reason, IEnumerable<string> commands) =>

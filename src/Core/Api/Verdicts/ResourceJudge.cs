@@ -141,7 +141,8 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
                 : null);
     }
 
-    private static bool Serves(InstanceStatus instance) => Runs(instance) && Doubt(instance) is null && Passes(instance);
+    private static bool Serves(InstanceStatus instance) =>
+        Runs(instance) && Doubt(instance) is null && Passes(instance);
 
     private static bool Passes(InstanceStatus instance) => instance.Check is null or { State: CheckState.Passing };
 
@@ -168,7 +169,8 @@ internal sealed class ResourceJudge(GetStatusResponse status, ClusterSnapshot sn
     private static string Describe(InstanceStatus instance) => instance switch
     {
         { State: RunState.Failed } => $"it has failed on {instance.Node}",
-        { Check.State: CheckState.Starting } => $"its check has yet to pass on {instance.Node}: {instance.Check.Reason}",
+        { Check.State: CheckState.Starting } =>
+            $"its check has yet to pass on {instance.Node}: {instance.Check.Reason}",
         { Check.State: CheckState.Failing } => $"its check fails on {instance.Node}: {instance.Check.Reason}",
         _ => $"it is {instance.State.ToString().ToLowerInvariant()} on {instance.Node}",
     };

@@ -12,7 +12,7 @@ namespace Microkernel.Kernel.Resources;
 /// </summary>
 internal sealed partial class ResourceWorker
 {
-    /// <summary>Has the service read its configuration. Returns why that has failed, which counts as no failure.</summary>
+    /// <summary>Has the service read its configuration. Returns why that has failed; it is not counted.</summary>
     /// <param name="order">Who asks, and whether it may be done.</param>
     /// <param name="reads">Whether a File counts as read afterwards.</param>
     public Task<string?> ReloadAsync(ReloadOrder order, Func<V1.FileSpec, bool> reads) => ActAsync(async () =>
@@ -38,12 +38,12 @@ internal sealed partial class ResourceWorker
     /// <remarks>After a failed stop a probe decides, so that no host is fenced while the service still runs.</remarks>
     public Task<string?> RestartAloneAsync(ReloadOrder order) => ActAsync(async () =>
     {
+        order.Admit(Own);
         if (await files.PutAsync(tracker.Current.FilesOf(Name), stopping) is { } fileError)
         {
             return fileError;
         }
 
-        order.Admit(Own);
         var stop = await runner.PrepareAsync(OwnRequest(Order.Stop, order.Term, order.Reason), Record, false);
         var running = Record;
         Write(AsReload(ResourceOutcome.Begin(running, stop.Request, stop.Definition, runner.TimeoutOf(stop))));

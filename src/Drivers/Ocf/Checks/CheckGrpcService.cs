@@ -35,8 +35,8 @@ internal sealed class CheckGrpcService : CheckService.CheckServiceBase
         lock (_lock)
         {
             _restarts.RemoveAll(restart => _time.GetElapsedTime(restart.Time) > RestartWindow);
-            foreach (var (instance, ended) in _checks.Where(one => wanted.GetValueOrDefault(one.Key)?.Run != one.Value.Run)
-                .ToList())
+            var outdated = _checks.Where(one => wanted.GetValueOrDefault(one.Key)?.Run != one.Value.Run).ToList();
+            foreach (var (instance, ended) in outdated)
             {
                 End(instance, ended);
             }

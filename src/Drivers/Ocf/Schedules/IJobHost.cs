@@ -17,7 +17,7 @@ internal interface IJobHost
     /// <summary>Ends a run if it has not ended, and forgets it.</summary>
     Task RemoveAsync(string job, string? unit, CancellationToken ct);
 
-    /// <summary>Changes the job's record atomically, and returns the result. It waits while there is no quorum.</summary>
+    /// <summary>Changes the job's record atomically, and returns the result. It waits for a quorum.</summary>
     Task<string> ChangeRecordAsync(string job, Func<string, string> change, CancellationToken ct);
 }
 

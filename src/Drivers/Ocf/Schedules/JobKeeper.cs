@@ -8,7 +8,7 @@ namespace Microkernel.Drivers.Ocf;
 /// </summary>
 /// <param name="operation">The action in which the steps are taken.</param>
 /// <param name="host">This host.</param>
-/// <param name="unlaunched">For each job, a run that this host may have claimed, and has certainly not launched.</param>
+/// <param name="unlaunched">For each job, a run that this host may have claimed, but has not launched.</param>
 /// <param name="time">The clock.</param>
 internal sealed class JobKeeper(ResourceOperation operation, IJobHost host, ResourceNotes unlaunched, TimeProvider time)
 {

@@ -4,7 +4,7 @@ using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Ocf;
 
-/// <summary>Runs scheduled jobs as transient units of systemd, which outlive the driver and keep their results.</summary>
+/// <summary>Runs scheduled jobs as transient units, which outlive the driver and keep their results.</summary>
 internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : IJobHost
 {
     private const string RunPrefix = "Run ";
@@ -49,7 +49,9 @@ internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : 
         return unit switch
         {
             _ when run is null => new(Run: null),
-            { Active: "failed" } => new(run, JobOutcome.Failed, (await bus.ReadEndingAsync(unit.Name, ct)).Text),
+            { Active: "failed" } => await bus.ReadEndingAsync(unit.Name, ct) is { IsStop: false } ending
+                ? new(run, JobOutcome.Failed, ending.Text)
+                : new(run, JobOutcome.CutOff),
             { Active: "active", Sub: "exited" } => new(run, JobOutcome.Succeeded),
             { IsAtRest: true } => new(run, JobOutcome.CutOff),
             _ => new(run, JobOutcome.Running),

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
@@ -32,12 +33,12 @@ internal sealed class ScheduledJobAgent(IJobHost host, string folder, TimeProvid
         {
             Required("calendar", "Its dates, as OnCalendar= of systemd takes them, such as 02:00 or Mon *-*-* 06:30."),
             Optional("command", "A shell command."),
-            Optional("unit", "A service of systemd to start instead. Disable its own timer on all hosts."),
+            new Parameter { Name = "unit", Summary = "A service to start instead. Disable its timer on all hosts." },
             Optional("user", "Who runs the command instead of root."),
             Optional("repeatable", "Whether a run that was cut off begins again.", ParameterType.Boolean, "false"),
         },
         Actions = { Actions(intervalSeconds: 10) },
-        Commands = { new AgentCommand { Name = "run", Summary = "Run it now", Warning = "Its dates stay as they are." } },
+        Commands = { new AgentCommand { Name = "run", Summary = "Run it now", Warning = "This is an extra run." } },
     });
 
     public async Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
@@ -114,7 +115,7 @@ internal sealed class ScheduledJobAgent(IJobHost host, string folder, TimeProvid
             return [];
         }
         catch (Exception e) when (e is RpcException or DBusExceptionBase or ResourceActionException or IOException
-            or AgentArgumentException)
+            or AgentArgumentException or JsonException)
         {
             return JobReport.OfTrouble(operation.Resource, e.Message);
         }

@@ -7,6 +7,10 @@ namespace Microkernel.Drivers.Ocf;
 internal sealed record ServiceEnding(string Result, int Code, int Status)
 {
     private const int Exited = 1, Killed = 2, Dumped = 3;
+    private const int Terminate = 15;
+
+    /// <summary>Gets whether it was asked to end, as in a shutdown.</summary>
+    public bool IsStop => (Code, Status) == (Killed, Terminate);
 
     /// <summary>Gets it for people, as "exited with status 3".</summary>
     public string Text => (Result, Code) switch

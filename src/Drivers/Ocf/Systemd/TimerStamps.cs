@@ -1,8 +1,8 @@
 namespace Microkernel.Drivers.Ocf;
 
 /// <summary>
-/// A timer with <c>Persistent=true</c> catches up on the dates since the time of its stamp file (systemd.timer(5)). Each
-/// host has its own, which knows nothing of the runs on the other.
+/// A timer with <c>Persistent=true</c> catches up on the dates since the time of its stamp file (systemd.timer(5)).
+/// Each host has its own, which knows nothing of the runs on the other.
 /// </summary>
 internal static class TimerStamps
 {

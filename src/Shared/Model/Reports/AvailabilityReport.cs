@@ -27,7 +27,8 @@ public sealed class AvailabilityReport(Timestamp since, Timestamp until, IEnumer
         };
         Downtime[] open = account.Open is null ? [] : [new(account.Open) { Until = until }];
         var own = Apart(_downtimes[name].Concat(open).Prepend(before)).ToList();
-        var all = own.Concat(Apart(_downtimes[""]).SelectMany(gap => Around(gap, own))).OrderBy(one => one.Since).ToList();
+        var all = own.Concat(Apart(_downtimes[""]).SelectMany(gap => Around(gap, own)))
+            .OrderBy(one => one.Since).ToList();
         var result = new ServiceAvailability
         {
             Name = name,

@@ -13,7 +13,7 @@ public static class Ledgers
     /// <summary>Returns the time up to now in which nobody has observed the cluster; null if there is none.</summary>
     public static Downtime? GapUntil(this Ledger ledger, Timestamp now) =>
         (now - ledger.Observed).ToTimeSpan() > ObservationInterval + TimeSpan.FromMinutes(1)
-            ? new() { Kind = DowntimeKind.Unknown, Since = ledger.Observed, Until = now, Cause = "nothing was recorded" }
+            ? new() { Kind = DowntimeKind.Unknown, Since = ledger.Observed, Until = now, Cause = "it has no record" }
             : null;
 
     /// <summary>Counts a downtime that has ended.</summary>

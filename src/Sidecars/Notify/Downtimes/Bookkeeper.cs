@@ -60,7 +60,8 @@ internal sealed class Bookkeeper
         return keeper._ended.Downtimes.Count > 0 ? keeper._ended : null;
     }
 
-    private static Timestamp Later(Timestamp time, Timestamp? other) => other is not null && other > time ? other : time;
+    private static Timestamp Later(Timestamp time, Timestamp? other) =>
+        other is not null && other > time ? other : time;
 
     private void OpenAccounts()
     {
@@ -86,7 +87,8 @@ internal sealed class Bookkeeper
 
     private void Take(Event happened)
     {
-        if (happened.Code is "NodeSilent" or "NodeLost" or "FencingStarted" or "QuorumLost" && _ledger.Lost is null)
+        if (happened.Code is "NodeSilent" or "NodeLost" or "FencingStarted" or "QuorumLost"
+            && (_ledger.Lost is null || happened.Moment < _ledger.Lost))
         {
             _ledger.Lost = happened.Moment;
             _ledger.Loss = happened.Code == "QuorumLost" ? "the quorum was lost" : $"{happened.About.Name} was lost";
@@ -99,13 +101,28 @@ internal sealed class Bookkeeper
         }
 
         var (service, part) = found;
-        if (KindBegunBy(happened, part, _ledger.Services[service.Name].Open) is { } kind)
+        var account = _ledger.Services[service.Name];
+        if (KindBegunBy(happened, part, account.Open) is { } kind)
         {
             Begin(service.Name, kind, happened.Moment, happened.Message, part);
         }
-        else if (happened.Resumes(part) && part.Promotable == (happened.Operation == "promote"))
+
+        if (part.Promotable != (happened.Operation == "promote"))
         {
-            Resume(service, part, happened);
+            return;
+        }
+
+        var isNew = part.Created is not null && Now.Since(part.Created) < Ledgers.ObservationInterval
+            && part.Created > account.CountedUntil;
+        var hasStarted = happened.Code == "OperationSucceeded" && happened.Operation is "start" or "promote";
+        if (hasStarted && account.Open is null && !isNew)
+        {
+            BeginUnseen(service, part);
+        }
+
+        if (happened.Resumes(part) && account.Awaited.Remove(part.Name) && account.Awaited.Count == 0)
+        {
+            End(account, happened.Moment);
         }
     }
 
@@ -122,24 +139,13 @@ internal sealed class Bookkeeper
             _ => null,
         };
 
-    private void Resume(Service service, ResourceStatus part, Event happened)
+    /// <summary>A part starts that nobody has seen stop, so it went down with a host.</summary>
+    private void BeginUnseen(Service service, ResourceStatus part)
     {
-        var account = _ledger.Services[service.Name];
-        var isNew = part.Created is not null && part.Created > account.CountedUntil
-            && Now.Since(part.Created) < Ledgers.ObservationInterval;
-        if (account.Open is null && happened.Code != "CheckPassed" && !isNew)
-        {
-            // Nobody has seen it stop, so it went down with a host.
-            Begin(
-                service.Name, _ledger.Lost is null ? DowntimeKind.Unknown : DowntimeKind.Unplanned,
-                _ledger.Lost ?? _ledger.Observed, _ledger.Lost is null ? "its end was not observed" : _ledger.Loss,
-                service.MovingParts.SkipWhile(one => one != part));
-        }
-
-        if (account.Awaited.Remove(part.Name) && account.Awaited.Count == 0)
-        {
-            End(account, happened.Moment);
-        }
+        var (kind, since, cause) = _ledger.Lost is { } lost
+            ? (DowntimeKind.Unplanned, lost, _ledger.Loss)
+            : (DowntimeKind.Unknown, _ledger.Observed, "its end was not observed");
+        Begin(service.Name, kind, since, cause, service.MovingParts.SkipWhile(one => one != part));
     }
 
     private void Compare(Service service)

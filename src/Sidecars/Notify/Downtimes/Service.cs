@@ -8,7 +8,7 @@ namespace Microkernel.Notify.Downtimes;
 /// <param name="Parts">The resources that its clients need: neither scheduled jobs, nor single disabled ones.</param>
 internal sealed record Service(string Name, List<ResourceStatus> Parts)
 {
-    /// <summary>Gets the parts that run, or are promoted, on one node. Other clones serve through a node's loss.</summary>
+    /// <summary>Gets the parts that run, or are promoted, on one node. Other clones outlast its loss.</summary>
     public IEnumerable<ResourceStatus> MovingParts => Parts.Where(part => !part.Cloned || part.Promotable);
 
     public static IEnumerable<Service> AllOf(GetStatusResponse status) =>

@@ -150,7 +150,7 @@ internal static class Reloads
     private static SimulatedHost BeginWithFile(Script script, OnChange onChange)
     {
         var host = Begin(script);
-        var file = ManifestReader.Read("{ kind: File, metadata: { name: site }, spec: { path: /etc/site, text: one } }");
+        var file = ManifestReader.Read("{ kind: File, metadata: { name: site }, spec: { path: /site, text: one } }");
         file[0].Object.File.OnChange = onChange;
         Apply(script, host, file[0].Object);
         script.Change(Kind.Resource, "web", web => web.Resource.Files.Add("site"));

@@ -75,7 +75,8 @@ internal sealed class OperationOptions
     }
 
     private static CheckSpec WithTarget(CheckSpec check, string target) =>
-        uint.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out var port) ? new(check) { Port = port }
+        uint.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out var port)
+            ? new(check) { Port = port }
         : target.Split(' ')[0].Contains("://", StringComparison.Ordinal) ? new(check) { Url = target }
         : new(check) { Command = target, Host = "" };
 
