@@ -9,8 +9,8 @@ from unittest import mock
 
 sys.path.append(str(Path(__file__).parent.parent / "src/Sidecars/EtcdGateway/Member"))
 
-from decisions import (MB, Disk, Streak, has_gone_back, has_missed_wal, last_used_timeline, may_be_replaced,
-                       must_drop_slot, newest)
+from decisions import (MB, Disk, Streak, has_gone_back, has_missed_wal, is_outdated, last_used_timeline,
+                       may_be_replaced, must_drop_slot, newest)
 from postgres import describe_copy, rules_in
 from recopy import Recopy
 from store import Keys, encode
@@ -41,6 +41,13 @@ class DiskTests(unittest.TestCase):
                 (False, SCARCE, 100, {"active": True, "synchronous": True}), (True, ROOMY, 0, {"lost": True})]:
             slot = {"kept": megabytes * MB, "active": False, "synchronous": False, "lost": False, **state}
             self.assertEqual(expected, must_drop_slot(slot, disk), (disk, slot))
+
+
+class RestartTests(unittest.TestCase):
+    def test_request_holds_only_under_the_primary_that_preceded_it(self):
+        for expected, leader in [(False, {"mod_revision": "9"}), (True, {"mod_revision": "11"}), (True, {})]:
+            found = Keys({"leader": leader, "restarts/n2": {"mod_revision": "10"}})
+            self.assertEqual(expected, is_outdated("restarts/n2", found), leader)
 
 
 class RecopyTests(unittest.TestCase):
