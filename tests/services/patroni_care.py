@@ -27,7 +27,8 @@ class CareTrial(PatroniTrial):
              "put_back_older_copy", "recreate", "recreate_with_stale_copy", "recreate_with_damaged_copy",
              "recreate_with_missing_copy", "give_up_timeline_after_recreation", "cut_replica_in_copy",
              "cut_primary_in_copy", "reinstall", "point_in_time", "major_upgrade", "restart_without_client",
-             "recreate_after_deleting_manifests", "mistype_setting", "cut_primary_in_restart"]
+             "recreate_after_deleting_manifests", "mistype_setting", "cut_primary_in_restart",
+             "recreate_with_diverged_copy"]
     planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "restart_without_client", "recreate"]
 
     def check_tls(self, primary, _):
@@ -305,6 +306,13 @@ class CareTrial(PatroniTrial):
         self.declare_again()
         self.await_refusal(replica, "compare theirs")
         self.cluster.run(f"mkctl unstandby {primary}")
+
+    def recreate_with_diverged_copy(self, primary, _):
+        """The former primary comes back with writes that nobody else has, and with the former passwords."""
+        self.cut(primary)
+        self.delete()
+        self.bring_back(primary)
+        self.declare_again()
 
     def recreate_with_damaged_copy(self, primary, replica):
         self.recreate_without(primary, replica, "patroni/global/pg_control", "lacks global/pg_control")

@@ -19,8 +19,8 @@ class Member:
         postgres = self.settings["postgresql"]
         self.data, self.programs = Path(postgres["data_dir"]), postgres["bin_dir"]
         self.accounts = postgres["authentication"]
-        port = postgres["connect_address"].rpartition(":")[2]
-        self.server = Server(self.programs, port, **self.accounts["superuser"])
+        self.port = postgres["connect_address"].rpartition(":")[2]
+        self.server = Server(self.programs, self.port, **self.accounts["superuser"])
 
     def patronictl(self, *words):
         return run("patronictl", "-c", self.path, *words, "--force", timeout=300)

@@ -56,6 +56,13 @@ class Server:
         return run(self.psql, "-XAtqw", "-v", "ON_ERROR_STOP=1", text=commands, timeout=timeout,
                    PGDATABASE=database, **self.variables)
 
+    def admits_replication(self):
+        try:
+            run(self.psql, "-XAtqw", "-d", "replication=true", "-c", "IDENTIFY_SYSTEM", timeout=5, **self.variables)
+        except Failure:
+            return False
+        return True
+
     def rows(self, query, database="postgres"):
         return json.loads(self.execute(f"select coalesce(json_agg(found), '[]') from ({query}) found", database))
 

@@ -38,16 +38,22 @@ class Recopy:
         progress = copy and (copy["next"], copy["position"], not facts and processes.recovery_of(member.data))
         if self.stuck.add([progress]) < STUCK_LOOKS or not any(member.data.glob("*")):
             return
-        primary, = self.primary_of(member, keys).rows(PRIMARY)
+        account = member.accounts.get("rewind", member.accounts["superuser"])
+        primary, = self.primary_of(member, keys, account).rows(PRIMARY)
         # Without pg_control, it is a copy that was interrupted.
-        if copy is None or has_missed_wal(copy, primary):
+        if copy is None or has_missed_wal(copy, primary) or (facts and self.has_former_password(member, keys)):
             self.stuck.add(None)
             self.replace(member, is_usable=bool(facts))
 
+    def has_former_password(self, member, keys):
+        """Patroni logs in to a copy to see whether it needs a rewind, so it never rewinds this one."""
+        account = member.accounts["replication"]
+        return (not Server(member.programs, member.port, **account).admits_replication()
+                and self.primary_of(member, keys, account).admits_replication())
+
     @staticmethod
-    def primary_of(member, keys):
+    def primary_of(member, keys, account):
         url = urlsplit(keys.read(f"members/{keys.text('leader')}")["conn_url"])
-        account = member.accounts.get("rewind", member.accounts["superuser"])
         return Server(member.programs, url.port, url.hostname, **account)
 
     def replace(self, member, is_usable):
