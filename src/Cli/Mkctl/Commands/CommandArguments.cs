@@ -36,7 +36,8 @@ internal static class CommandArguments
             }
         }
 
-        return command.Arguments.FirstOrDefault(one => one.Required && !values.ContainsKey(one.Name)) is { } missing
+        var needed = command.Arguments.Where(one => one is { Required: true, DefaultValue: "" });
+        return needed.FirstOrDefault(one => !values.ContainsKey(one.Name)) is { } missing
             ? throw CommandFailure.Usage(missing.Name, null, $"missing: expected {missing.Name}={Describe(missing)}")
             : values;
     }

@@ -1,5 +1,5 @@
 // Jobs in the words of `mkctl job`.
-import { JobPhase, JobState, type Job, type JobSpec } from "../../generated/microkernel/v1/job_pb.js";
+import { JobFailureKind, JobPhase, JobState, type Job, type JobSpec } from "../../generated/microkernel/v1/job_pb.js";
 import type { DisplayState } from "../components/displayState";
 
 export const isRunning = ({ state }: Job): boolean => state === JobState.RUNNING;
@@ -37,7 +37,12 @@ const states: Partial<Record<JobState, DisplayState>> = {
   [JobState.CANCELLED]: { word: "cancelled", tone: "faint", shape: "empty" },
 };
 
-export const ofJob = ({ state }: Job): DisplayState => states[state] ?? { word: "unknown", tone: "faint", shape: "question" };
+const wasRefused = ({ phase, failure }: Job): boolean => phase === JobPhase.CHECKING && failure?.kind === JobFailureKind.REFUSED;
+
+export const ofJob = (job: Job): DisplayState =>
+  wasRefused(job)
+    ? { word: "refused", tone: "bad", shape: "cross" }
+    : (states[job.state] ?? { word: "unknown", tone: "faint", shape: "question" });
 
 /** Says how far a job is or has come, such as "rebooting vapp2, 1 of 3 done". */
 export function progressOf({ state, phase, node, done, total }: Job): string {

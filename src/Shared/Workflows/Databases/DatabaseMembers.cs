@@ -18,7 +18,7 @@ public sealed record DatabaseMembers(GetStatusResponse Status, ResourceStatus Ga
         Gateway.Instances.FirstOrDefault(one => one is { Promoted: false, PromotionScore: > 0 });
 
     /// <summary>Gets why an administrator has told the cluster to leave it alone; null if nobody has.</summary>
-    public string? Hold => !Gateway.Managed ? $"{Name} is not managed"
+    public string? Hold => !Gateway.Managed ? $"{Name} is in maintenance or not managed"
         : Status.Nodes.FirstOrDefault(node => node.Maintenance && Gateway.Nodes.Contains(node.Name)) is { } held
             ? $"{held.Name} is in maintenance"
         : null;

@@ -45,6 +45,7 @@ internal sealed class RestartCommand : ClusterCommand
         ("mkctl restart web", "Also restarts the resources that depend on web."),
         ("mkctl restart app --alone", "The proxy after it in its group keeps running."),
         ("mkctl restart pg", "Restarts the members of a database in turn, with one switchover."),
+        ("mkctl restart pg --timeout 2m", "Gives up if one of those steps takes longer."),
         ("mkctl restart pg --force", "Stops all its members together."),
         ("mkctl restart web --timeout 2m", "Waits for at most 2 minutes, after which the restart continues."),
     ];
