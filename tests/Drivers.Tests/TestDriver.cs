@@ -31,6 +31,8 @@ public sealed class TestDriver : IAsyncDisposable
 
     public FencingService.FencingServiceClient Fencing { get; }
 
+    public CheckService.CheckServiceClient Checks => new(_channel);
+
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     /// <summary>Starts a driver; nobody has greeted it. With <paramref name="hasWork"/> it offers to be idle.</summary>

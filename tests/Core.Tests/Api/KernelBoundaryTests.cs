@@ -11,8 +11,8 @@ public sealed class KernelBoundaryTests
     [
         "ClusterSnapshot", "ClusterTracker", "DriverRegistry", "EventRecorder", "FencingHistory",
         "GroupMembers", "GroupStore", "IMemberLog", "INodeClients", "IQuorum", "LeaderWriter", "LocalResources",
-        "MemberDirectory", "NodeIdentity", "ResourceWorkers", "SecretVault", "StateWriter", "StoreHistory",
-        "TransitionPublisher",
+        "MemberDirectory", "NodeIdentity", "ResourceOnNode", "ResourceRecord", "ResourceWorkers", "SecretVault",
+        "StateWriter", "StoreHistory", "TransitionPublisher",
     ];
 
     [Fact]

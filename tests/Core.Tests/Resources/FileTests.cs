@@ -58,7 +58,7 @@ public class FileTests
         var warnings = FileChanges.Check(
             before, before.Declare("{ kind: Secret, metadata: { name: s }, spec: { values: { k: two } } }"));
 
-        Assert.EndsWith("mkctl restart listed", Assert.Single(warnings).Message, StringComparison.Ordinal);
+        Assert.Contains("mkctl restart listed,", Assert.Single(warnings).Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -43,15 +43,16 @@ public sealed class FieldEffectTests
         select effect.Field);
 
     /// <summary>
-    /// All fields of all specs, each once. Alerts and Files have their effect outside of the cluster: tests with real
-    /// receivers and disks show it.
+    /// All fields of all specs, each once. Alerts, Files and checks have their effect outside of the cluster: tests
+    /// with real receivers, disks and applications show it.
     /// </summary>
     private static HashSet<FieldDescriptor> Fields()
     {
         var fields = new HashSet<FieldDescriptor>();
         var next = new Stack<FieldDescriptor>(
             Kinds.All.Where(kind => kind.Name is not ("Alert" or "File")).SelectMany(kind => Inside(kind.Field))
-                .Where(field => FieldAnnotations.Of(field).Reference != "File"));
+                .Where(field => FieldAnnotations.Of(field).Reference != "File")
+                .Where(field => field.FullName != "microkernel.v1.ResourceSpec.check"));
         while (next.TryPop(out var field))
         {
             if (fields.Add(field))

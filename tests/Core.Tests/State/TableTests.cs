@@ -28,6 +28,7 @@ public sealed class TableTests
             "removals/", "renames/", "reports/", "reservations/", "resources/", "restarts/", "not-running/",
             "security/authority", "security/issued/",
             "security/revoked/", "security/tokens/", "security/trust/", "incidents/", "jobs/", "backups/",
+            "downtimes/",
         ];
 
         Assert.Equal(paths.Select(path => "/microkernel/" + path).Order(), All.Select(table => table.Prefix).Order());

@@ -23,6 +23,8 @@ public sealed class ErrorTableTests
         ["PutFile DEADLINE_EXCEEDED"] = "HostFilesTests",
         ["PruneFiles OK"] = "HostFilesTests",
         ["PruneFiles FAILED_PRECONDITION"] = "HostFilesTests",
+        ["RunChecks OK"] = "RunChecksTests",
+        ["RunChecks FAILED_PRECONDITION"] = "RunChecksTests",
         ["Append UNAVAILABLE"] = "JournalServiceTests",
         ["ReadRecord INVALID_ARGUMENT"] = "ArbiterRefusalTests",
         ["ReadRecord UNAVAILABLE"] = "ArbiterRefusalTests",

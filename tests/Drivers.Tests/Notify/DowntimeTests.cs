@@ -110,7 +110,7 @@ public sealed class DowntimeTests
 
     private (double Planned, double Unplanned, double Unknown) Seconds()
     {
-        var report = Report(_began - TimeSpan.FromSeconds(1).ToDuration());
+        var report = Report(_began - TimeSpan.FromSeconds(10).ToDuration());
         return (Of(report.Planned), Of(report.Unplanned), Of(report.Unknown));
 
         static double Of(Duration length) => length.ToTimeSpan().TotalSeconds;

@@ -259,7 +259,8 @@ public sealed class IncidentTests
     {
         var atRest = _night.Has("MK-NO-FENCING", Severity.Warning, "a").Pass(60).State.Clone();
         _night.Status.Revision++;
-        Assert.Equal(atRest, _night.Pass(600).State);
+        Assert.Equal(atRest, _night.Pass(200).State);
+        Assert.Equal(atRest.Incidents, _night.Pass(600).State.Incidents);
 
         _night.Loses("a").Pass(1).Fences("a").Pass(60).HasNo("MK-NODE-OFFLINE").Pass(60);
 

@@ -38,15 +38,19 @@ internal sealed class AvailabilityServiceImpl(IKeyValueStore store, ClusterTrack
         var downtimes = await ReadAsync(ledger, request.Since, context.CancellationToken);
         downtimes.AddRange(ledger.GapUntil(now) is { } gap ? [gap] : []);
         var report = new AvailabilityReport(request.Since, until, downtimes);
-        var wanted = request.Services.Count > 0 ? visible.Intersect(request.Services) : visible
-            .Where(name => ledger.Services[name] is var account && account.Began < until
-                && (account.Deleted is null || account.Deleted > request.Since));
+        var wanted = request.Services.Count > 0 ? visible.Intersect(request.Services) : visible.Where(WasDeclared);
         return new GetAvailabilityResponse
         {
             Since = request.Since,
             Until = until,
             Services = { wanted.Select(name => report.Of(name, ledger.Services[name])) },
         };
+
+        bool WasDeclared(string name)
+        {
+            var account = ledger.Services[name];
+            return account.Began < until && (account.Deleted is null || account.Deleted > request.Since);
+        }
     }
 
     private static bool IsValid(Timestamp? time) =>
