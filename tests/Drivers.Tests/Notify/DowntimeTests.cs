@@ -47,6 +47,7 @@ public sealed class DowntimeTests
     public void Check_ThatFails_CountsUntilItPassesAndNotUntilTheRestart()
     {
         Web.Checked = true;
+        _night.Pass(10);
         Web.Verdict = new() { Availability = Availability.Down };
         _night.Happens("CheckFailed", Severity.Warning, "web", "age_ms", "1500").Pass(20);
         Stops().Pass(1).StartsWeb().Pass(9);
@@ -110,7 +111,7 @@ public sealed class DowntimeTests
 
     private (double Planned, double Unplanned, double Unknown) Seconds()
     {
-        var report = Report(_began - TimeSpan.FromSeconds(10).ToDuration());
+        var report = Report(_began - TimeSpan.FromSeconds(1).ToDuration());
         return (Of(report.Planned), Of(report.Unplanned), Of(report.Unknown));
 
         static double Of(Duration length) => length.ToTimeSpan().TotalSeconds;

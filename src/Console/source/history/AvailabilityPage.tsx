@@ -82,7 +82,9 @@ export function AvailabilityPage({ month }: { month: string }) {
             </Panel>
             <Panel title="Downtimes">
               <Table
-                rows={services.flatMap((one) => one.downtimes).toSorted((one, other) => timestampMs(other.since!) - timestampMs(one.since!))}
+                rows={services
+                  .flatMap((one) => one.downtimes)
+                  .toSorted((one, other) => timestampMs(other.since!) - timestampMs(one.since!))}
                 nameOf={({ service, since }) => `${service} ${timestampMs(since!)}`}
                 columns={downtimes}
                 empty="There were none."
