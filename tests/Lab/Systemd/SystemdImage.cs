@@ -25,11 +25,16 @@ public static class SystemdImage
     private static readonly Lazy<string> PackagesFolder = new(() => Path.Combine(
         LabPaths.Repository, "artifacts", "lab-packages", MachineImage.Hash(
             string.Concat(
-                Directory.EnumerateFiles(Packaging, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-                    .Select(File.ReadAllText).Append(ClusterPrograms.InstalledState)))));
+                Directory.EnumerateFiles(Packaging, "*", SearchOption.AllDirectories).Concat(Scripts)
+                    .Order(StringComparer.Ordinal).Select(File.ReadAllText).Append(ClusterPrograms.InstalledState)))));
 
     /// <summary>Gets the folder of the packages, with an index for apt.</summary>
     public static string Packages => PackagesFolder.Value;
+
+    /// <summary>Gets what the packages contain as copies, and not as links.</summary>
+    private static IEnumerable<string> Scripts =>
+        Directory.EnumerateFiles(Published("Microkernel.EtcdGateway", "Member"))
+            .Append(Published("Microkernel.Drivers.Drbd", "fence-peer"));
 
     /// <summary>Returns the root that a container's own disk lies over.</summary>
     public static string RootOf(HostSpec host) => Path.Combine(
@@ -60,6 +65,9 @@ public static class SystemdImage
                 Path.Combine(Packages, "Packages"), [Path.Combine(Packaging, "link-deb"), Packages, ProgramsOnHost],
                 cancellationToken),
         ]);
+
+    private static string Published(string program, string file) =>
+        Path.Combine(LabPaths.Repository, "artifacts", "publish", program, "release", file);
 
     private static Task PrepareAsync(HostSpec host, CancellationToken cancellationToken) => host.Machine switch
     {
