@@ -43,7 +43,7 @@ public sealed partial class NotificationTests : ClusterTest
             var seen = (DateTimeOffset.UtcNow - cut).TotalSeconds;
             var text = await receivers.MailAsync(1);
             Assert.Matches(
-                $"(?s)CRITICAL: {active} was fenced.*Cause.*does not respond on any ring.*started on {survivor}.*Next.*joins by itself",
+                $"(?s)CRITICAL: {active} lost power.*Cause.*does not respond on any ring.*started on {survivor}.*Next.*joins by itself",
                 text);
             narrator.Say($"The client had its first answer {seen:F1} s after the cut.");
             // The fencing alone waits for 6 s.
@@ -53,7 +53,7 @@ public sealed partial class NotificationTests : ClusterTest
 
         await lab[active].TurnOnAsync(Cancellation);
         Assert.StartsWith(
-            $"[VMCluster] OVER: {active} was fenced", await receivers.MailAsync(2), StringComparison.Ordinal);
+            $"[VMCluster] OVER: {active} lost power", await receivers.MailAsync(2), StringComparison.Ordinal);
         Assert.Equal(2, receivers.Subjects.Count);
         var script = await File.ReadAllTextAsync(Path.Combine(lab[survivor].Home, "alerts.txt"), Cancellation);
         narrator.Show(script);
@@ -83,8 +83,8 @@ public sealed partial class NotificationTests : ClusterTest
         await receivers.MailAsync(4);
         Assert.Collection(
             receivers.Subjects.Order(StringComparer.Ordinal),
-            Begins($"CRITICAL: {leader} was fenced"), Begins($"OVER: {leader} does not hear"),
-            Begins($"OVER: {leader} was fenced"),
+            Begins($"CRITICAL: {leader} lost power"), Begins($"OVER: {leader} does not hear"),
+            Begins($"OVER: {leader} lost power"),
             Begins($"WARNING: {leader} does not hear"));
 
         await Task.WhenAll(lab[leader].KillAsync(Cancellation), lab[Scenario.Observer].KillAsync(Cancellation));
