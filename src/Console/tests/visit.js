@@ -27,7 +27,7 @@ export async function visit(world, use, { mayAskOthers, token, ownsClock, ...opt
       [],
     );
   } finally {
-    await page.context().close();
-    await server.close();
+    // A server that outlives a crashed browser would keep the tests from ending.
+    await page.context().close().finally(server.close);
   }
 }

@@ -54,6 +54,7 @@ test("the browser asks before a draft is closed", () =>
     await page.close({ runBeforeUnload: true });
     assert.equal((await asked).type(), "beforeunload");
     await (await asked).dismiss();
+    assert.match(await field(page, "Description").inputValue(), /mine/);
   }));
 
 test("unfinished YAML beside a form outlives its page, and the button that drops it says so", () =>
