@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { KV, Maintenance } from "../generated/etcdserverpb/rpc_pb.js";
+import { AvailabilityService } from "../generated/microkernel/v1/availability_pb.js";
 import { DrillService } from "../generated/microkernel/v1/drill_service_pb.js";
 import { EventService, ListEventsResponseSchema } from "../generated/microkernel/v1/event_pb.js";
 import { FencingService } from "../generated/microkernel/v1/fencing_service_pb.js";
@@ -31,6 +32,7 @@ const services = [
   GuestService,
   HistoryService,
   IdentityService,
+  AvailabilityService,
   IncidentService,
   JobService,
   KV,
