@@ -40,7 +40,5 @@ internal static class ReloadPolicy
 
     /// <summary>A service whose disk is gone would write into the bare mount point.</summary>
     private static bool IsDaemon(string agent, AgentTraitsTable agents) =>
-        AgentClass.Of(agent) is "systemd" or "lsb" or "service"
-            ? !agent.EndsWith(".mount", StringComparison.Ordinal)
-            : agents.Has(agent, traits => traits.PackagedServices.Count > 0);
+        agents.Has(agent, traits => traits.RunsDaemon || traits.PackagedServices.Count > 0);
 }

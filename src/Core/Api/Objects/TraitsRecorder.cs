@@ -7,7 +7,7 @@ namespace Microkernel.Api.Objects;
 
 /// <summary>
 /// On the leader: records the traits of agents whose resources were declared before an upgrade, or before the agent was
-/// installed or corrected.
+/// installed or corrected, perhaps by a File.
 /// </summary>
 internal sealed class TraitsRecorder(AgentLookup lookup, LeaderWriter writer, KernelContext kernel, TimeProvider time)
     : Controller
@@ -15,7 +15,8 @@ internal sealed class TraitsRecorder(AgentLookup lookup, LeaderWriter writer, Ke
     /// <summary>Asking runs each agent, which must not slow the failover that may have made this node lead.</summary>
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);
 
-    public override void Watch(Triggers on) => on.Change(now => (now.Members, now.Refreshes, now.Cleanups));
+    public override void Watch(Triggers on) => on.Change(now => (now.Members, now.Refreshes, now.Cleanups))
+        .Change(now => now.OfKind(Kind.File).Max(file => (long?)file.Metadata.Revision) ?? 0);
 
     public override async Task<TimeSpan?> ReconcileAsync(ClusterSnapshot snapshot, CancellationToken ct)
     {

@@ -36,6 +36,7 @@ internal static partial class ScriptIdentity
         var alias = TargetOf(path, text) is { } target ? $"ocf:{target.Directory!.Name}:{target.Name}" : "";
         var type = (alias.Length > 0 ? alias : agent.Name).Replace(Common, "", StringComparison.Ordinal);
         var traits = new AgentTraits { AliasOf = alias, IgnoresName = text.Length > 0 && !ReadsName().IsMatch(text) };
+        traits.RunsDaemon = type is "docker" or "docker-compose" or "podman";
         if (PackagedService.ByAgent.GetValueOrDefault(type) is { } packaged)
         {
             traits.PackagedServices.Add(packaged.Names);

@@ -31,12 +31,16 @@ internal sealed class SystemdAgent(string name, SystemdUnit unit, FailureWatch w
     {
         try
         {
-            var (own, timeouts) = await RetryAsync(unit.DescribeAsync, QuestionPatience, cancellationToken);
+            var (own, timeouts, isDaemon) = await RetryAsync(unit.DescribeAsync, QuestionPatience, cancellationToken);
             return new Agent
             {
                 Name = name,
                 Summary = own.Description,
-                Traits = new() { AliasOf = own.Id.Length == 0 || own.Id == own.Name ? "" : $"systemd:{own.Id}" },
+                Traits = new()
+                {
+                    AliasOf = own.Id.Length == 0 || own.Id == own.Name ? "" : $"systemd:{own.Id}",
+                    RunsDaemon = isDaemon,
+                },
                 Actions =
                 {
                     new AgentAction { Name = "start", Timeout = timeouts.Start.ToDuration() },

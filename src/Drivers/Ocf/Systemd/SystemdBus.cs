@@ -83,6 +83,19 @@ internal sealed class SystemdBus(string address)
         return new ServiceEnding(result, Number("ExecMainCode"), Number("ExecMainStatus"));
     }
 
+    /// <summary>Whether a unit is a service that is active only while its process runs.</summary>
+    public async Task<bool> IsDaemonAsync(string unit, CancellationToken ct)
+    {
+        if (System.IO.Path.GetExtension(unit) != UnitFiles.Service)
+        {
+            return false;
+        }
+
+        using var connection = await ConnectAsync(ct);
+        var all = await PropertiesAsync(connection, unit, $"{Service}.Service", ct);
+        return all.TryGetValue("RemainAfterExit", out var remains) && !remains.GetBool();
+    }
+
     /// <summary>Gets how long systemd gives a unit; nothing for the kinds that run no program.</summary>
     public async Task<UnitTimeouts> ReadTimeoutsAsync(string unit, CancellationToken ct)
     {

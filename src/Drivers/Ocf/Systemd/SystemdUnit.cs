@@ -31,7 +31,7 @@ internal sealed class SystemdUnit(
     private bool IsTarget => name.EndsWith(UnitFiles.Target, StringComparison.Ordinal);
 
     /// <summary>Returns its text for people, and how long the cluster should wait for it.</summary>
-    public async Task<(UnitState Own, UnitTimeouts Timeouts)> DescribeAsync(CancellationToken ct)
+    public async Task<(UnitState Own, UnitTimeouts Timeouts, bool IsDaemon)> DescribeAsync(CancellationToken ct)
     {
         var all = await bus.ReadWithPartsAsync(name, ct);
         var timeouts = UnitTimeouts.Margin;
@@ -40,7 +40,7 @@ internal sealed class SystemdUnit(
             timeouts = timeouts.Then(await bus.ReadTimeoutsAsync(unit.Name, ct));
         }
 
-        return (all[0], timeouts);
+        return (all[0], timeouts, all[0].Load == "loaded" && await bus.IsDaemonAsync(name, ct));
     }
 
     /// <summary>Returns what would let it, or a unit of a target, run on two nodes.</summary>
