@@ -99,6 +99,19 @@ public static class Holds
         return held;
     }
 
+    /// <summary>Gives an object the values that another of its kind has in the fields that can be holds.</summary>
+    public static void Copy(V1.Object source, V1.Object target)
+    {
+        foreach (var field in FieldsOf(source))
+        {
+            field.Accessor.Clear(target.Spec());
+            if (HasValue(source.Spec()!, field))
+            {
+                field.Accessor.SetValue(target.Spec(), field.Accessor.GetValue(source.Spec()));
+            }
+        }
+    }
+
     private static void Set(V1.Object item, IReadOnlyCollection<string> holds)
     {
         foreach (var field in FieldsOf(item).Where(one => holds.Contains(one.JsonName)))

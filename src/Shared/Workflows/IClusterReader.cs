@@ -18,6 +18,10 @@ public interface IClusterReader
     Task<ExamineNodeResponse> ExamineAsync(ExamineNodeRequest request, CancellationToken cancellation) =>
         throw new RpcException(new Status(StatusCode.Unimplemented, "this caller cannot examine hosts"));
 
+    /// <summary>Passes each record of the audit trail to an action, the oldest first.</summary>
+    Task ReadAuditAsync(Action<AuditRecord> take, CancellationToken cancellation) =>
+        throw new RpcException(new Status(StatusCode.Unimplemented, "this caller cannot read the audit trail"));
+
     /// <summary>Calls a node's libvirt driver; the answer is null if the node has none.</summary>
     Task<T?> AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)

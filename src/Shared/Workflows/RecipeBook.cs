@@ -23,9 +23,14 @@ public static class RecipeBook
                 return new() { Deleted = { StorageChanges.DeleteGuest(request.DeletedGuest, storage) } };
             }
 
-            var (objects, notes) = request.Postgres is { } postgres
-                ? await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation)
-                : ([.. await ObjectsOfAsync(request, all, cluster, cancellation)], []);
+            var (objects, notes) = request switch
+            {
+                { Postgres: { } postgres } =>
+                    await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation),
+                { Container: { } container } => await NewContainer.ExpandAsync(container, all, cluster, cancellation),
+                { Rollback: { } rollback } => await Rollback.ExpandAsync(rollback, all, cluster, cancellation),
+                _ => ([.. await ObjectsOfAsync(request, all, cluster, cancellation)], []),
+            };
             RequireValid(all, objects);
             RequireNoHostAddress(all, objects);
             foreach (var made in objects.ExceptBy(all.Select(o => o.Title()), o => o.Title()))
@@ -62,7 +67,7 @@ public static class RecipeBook
             _ => throw Mistakes.Invalid(
                 "", null,
                 "a recipe: pool, volume, guest, appliance, postgres, address, service, defined_guest"
-                + ", restored_guest, adopted_guest, grown_volume, added_disk or deleted_guest"),
+                + ", restored_guest, adopted_guest, grown_volume, added_disk, deleted_guest, container or rollback"),
         };
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));

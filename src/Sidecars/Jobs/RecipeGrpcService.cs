@@ -27,6 +27,16 @@ internal sealed class RecipeGrpcService(CoreChannel core) : RecipeService.Recipe
         await new DrillService.DrillServiceClient(core.Invoker)
             .ExamineNodeAsync(request, cancellationToken: cancellation);
 
+    public async Task ReadAuditAsync(Action<AuditRecord> take, CancellationToken cancellation)
+    {
+        using var call = new AuditService.AuditServiceClient(core.Invoker)
+            .ListAudit(new(), cancellationToken: cancellation);
+        await foreach (var answer in call.ResponseStream.ReadAllAsync(cancellation))
+        {
+            take(answer.Record);
+        }
+    }
+
     public async Task<T?> AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
         where T : class

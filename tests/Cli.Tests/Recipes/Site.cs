@@ -7,7 +7,8 @@ namespace Microkernel.Cli.Tests.Recipes;
 
 /// <summary>
 /// Three hosts. The pool fast has 100 MiB free, and the data of the deleted volume old. The volume data, for /srv/data,
-/// awaits its 20 MiB. Both its hosts have /cd.iso, and only vapp2 has /image, of 24 MiB.
+/// awaits its 20 MiB. Both its hosts have /cd.iso, and only vapp2 has /image, of 24 MiB. Docker has the
+/// image shop, which keeps data in /data, on all hosts, and the image rare on vapp1.
 /// </summary>
 internal sealed class Site : IClusterReader
 {
@@ -48,6 +49,20 @@ internal sealed class Site : IClusterReader
 
     public Task<InstructResourceResponse> InstructAsync(
         InstructResourceRequest request, CancellationToken cancellation) => Task.FromResult(Measure(request));
+
+    public Task<ExamineNodeResponse> ExamineAsync(ExamineNodeRequest request, CancellationToken cancellation) =>
+        Task.FromResult(new ExamineNodeResponse
+        {
+            Facts =
+            {
+                request.Questions.Select(question => (question.Arguments[0], question.Name, request.Node) switch
+                {
+                    ("docker", "shop", _) => new HostFact { Type = "image", Provides = { "/data" } },
+                    ("docker", "rare", "vapp1") => new HostFact { Type = "image" },
+                    _ => new HostFact(),
+                }),
+            },
+        });
 
     private static GetStatusResponse Status() => new() { Quorate = true, Nodes = { Hosts.Select(Node) } };
 

@@ -78,7 +78,9 @@ internal sealed class Comparison(string source, string target, bool mayBeProvide
 
         if (there.Type.Length == 0)
         {
-            return Fails($"{what} is missing", $"Set it up as on {source}. {Ignoring(need)}");
+            return Fails($"{what} is missing", need.OnTarget is { Kind: Kind.Image, Arguments: [var engine] }
+                ? $"On {target}: {engine} pull {need.OnTarget.Name}."
+                : $"Set it up as on {source}. {Ignoring(need)}");
         }
 
         if (there.Type != here.Type)
@@ -116,6 +118,7 @@ internal sealed class Comparison(string source, string target, bool mayBeProvide
     {
         Kind.User => $"the user {need.OnTarget.Name}",
         Kind.Unit => $"the unit {need.OnTarget.Name}",
+        Kind.Image => $"the image {need.OnTarget.Name}",
         Kind.Interface => $"the interface {need.OnTarget.Name}",
         Kind.Address =>
             $"the interface {(there.Interface.Length > 0 ? there.Interface + " " : "")}for {need.OnTarget.Name}",

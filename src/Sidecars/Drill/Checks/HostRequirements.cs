@@ -8,7 +8,7 @@ namespace Microkernel.Drill.Checks;
 /// <param name="Parameter">The parameter that names it, or <see cref="HostRequirements.Agent"/>.</param>
 /// <param name="OnSource">Its name where the resource runs.</param>
 /// <param name="OnTarget">Its name on the target; another one where the parameter is given for each node.</param>
-/// <param name="IsDefault">Whether it is only the agent's default, which the agent may not use at all.</param>
+/// <param name="IsDefault">Whether the agent may do without it, as without its default or an image to pull.</param>
 internal sealed record HostRequirement(
     string Parameter, HostQuestion OnSource, HostQuestion OnTarget, bool IsDefault = false)
 {
@@ -52,6 +52,12 @@ internal static partial class HostRequirements
             }
         }
 
+        if (Images(resource) is { } images)
+        {
+            var mayPull = there.GetValueOrDefault("allow_pull") is "true" or "yes" or "on" or "1";
+            yield return new HostRequirement("image", images, images, IsDefault: mayPull);
+        }
+
         foreach (var parameter in description.Parameters.Where(parameter => !there.ContainsKey(parameter.Name)))
         {
             if (Question(resource, parameter.Name, parameter.DefaultValue) is { Kind: Kind.Path } question)
@@ -61,12 +67,14 @@ internal static partial class HostRequirements
         }
     }
 
-    /// <summary>The programs of a script or unit, as the active host has it.</summary>
+    /// <summary>The programs of a script or unit, or the images of a project, as the active host has it.</summary>
     public static IEnumerable<HostRequirement> Of(HostRequirement agent, HostFact found) =>
         found.Programs.Where(path => !IsTransient(path))
             .Select(path => new HostRequirement(
                 Agent, Ask(Kind.Path, path), Ask(Kind.Path, path))
-            { StartedBy = agent.OnTarget.Name });
+            { StartedBy = agent.OnTarget.Name })
+            .Concat(found.Needs.Where(need => need.Question.Kind == Kind.Image)
+                .Select(need => agent with { OnSource = need.Question, OnTarget = need.Question }));
 
     /// <summary>
     /// Whether a resource of this agent may bring files, devices or interfaces for those that start after it.
@@ -95,7 +103,7 @@ internal static partial class HostRequirements
     {
         var spec = resource.Resource;
         if (OfAgent(spec.Agent) is null || IsPassive(spec.Agent)
-            || TypeOf(spec.Agent) is "VirtualDomain" or "Xen" or "docker" or "podman" or "lxc")
+            || TypeOf(spec.Agent) is "VirtualDomain" or "Xen" or "docker" or "docker-compose" or "podman" or "lxc")
         {
             return null;
         }
@@ -139,6 +147,16 @@ internal static partial class HostRequirements
             }
         }
     }
+
+    private static HostQuestion? Images(ResourceSpec resource) => TypeOf(resource.Agent) switch
+    {
+        "docker" or "podman" when resource.Parameters.TryGetValue("image", out var image) =>
+            new(Ask(Kind.Image, image)) { Arguments = { TypeOf(resource.Agent) } },
+        "docker-compose" when resource.Parameters.TryGetValue("dirpath", out var folder) => Ask(
+            Kind.ComposeProject,
+            Path.Join(folder, resource.Parameters.GetValueOrDefault("ymlfile", "docker-compose.yml"))),
+        _ => null,
+    };
 
     private static bool IsTransient(string path) =>
         Transient.Any(folder => path.StartsWith(folder, StringComparison.Ordinal));

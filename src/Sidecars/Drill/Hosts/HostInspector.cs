@@ -94,6 +94,9 @@ internal sealed class HostInspector(string ocfFolder, TimeProvider time)
                     ConfigurationTests.Run(question, accounts.Find(question.User)),
                 Kind.PostgresData => PostgresData.Look(question.Arguments),
                 Kind.PostgresHost => PostgresHost.Look(name, question.Arguments),
+                Kind.Image when question.Arguments is ["podman" or "docker"] =>
+                    ContainerImages.Look(name, question.Arguments[0]),
+                Kind.ComposeProject => ContainerImages.LookAtProject(name),
                 Kind.Memory => Footprint.AvailableMemory(),
                 _ => throw new RpcException(new Status(
                     StatusCode.InvalidArgument,

@@ -74,7 +74,8 @@ internal sealed class OperationOptions
         }
     }
 
-    private static CheckSpec WithTarget(CheckSpec check, string target) =>
+    /// <summary>Returns a check with the URL, port or command that a user has typed.</summary>
+    public static CheckSpec WithTarget(CheckSpec check, string target) =>
         uint.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out var port)
             ? new(check) { Port = port }
         : target.Split(' ')[0].Contains("://", StringComparison.Ordinal) ? new(check) { Url = target }

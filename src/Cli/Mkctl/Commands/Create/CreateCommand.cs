@@ -28,6 +28,7 @@ internal abstract class CreateCommand(string name, string description, CommandEn
             new CreateSecretCommand(environment),
             new CreateFileCommand(environment),
             new CreateAddressCommand(environment),
+            new CreateContainerCommand(environment),
             new CreatePostgresCommand(environment),
             new CreateStorageCommand(environment),
             new CreatePoolCommand(environment),

@@ -17,7 +17,8 @@ internal sealed class CreateResourceCommand : CreateCommand
     private readonly Argument<string> _agent =
         new("AGENT") { Description = "Its agent, from 'mkctl agent list'; the last part is enough." };
     private readonly Assignments _parameters = new(
-        "Parameters: 'mkctl agent show AGENT' lists them.", isRequired: false);
+        "Parameters, as 'mkctl agent show AGENT' lists them, or fields by their path, such as spec.stickiness=200.",
+        isRequired: false);
     private readonly SecretOption _secrets = new();
     private readonly OperationOptions _operations = new();
     private readonly CloneOptions _cloning = new();
@@ -81,7 +82,14 @@ internal sealed class CreateResourceCommand : CreateCommand
         };
         foreach (var (key, value) in _parameters.Read(session))
         {
-            created.Resource.Parameters[key] = value ?? string.Empty;
+            if (FieldChanges.IsPath(key))
+            {
+                FieldChanges.Set(created, key, value);
+            }
+            else
+            {
+                created.Resource.Parameters[key] = value ?? string.Empty;
+            }
         }
 
         if (ChecksParameters(session))

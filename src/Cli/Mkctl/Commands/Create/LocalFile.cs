@@ -13,7 +13,8 @@ internal sealed record LocalFile(string Path, byte[] Content, UnixFileMode? Mode
     private const UnixFileMode Permissions = (UnixFileMode)0b111_111_111;
 
     /// <exception cref="CommandFailure">It cannot be read, or is too large.</exception>
-    public static async Task<LocalFile> ReadAsync(Stream input, string path, CancellationToken cancellation)
+    public static async Task<LocalFile> ReadAsync(
+        Stream input, string path, CancellationToken cancellation, string option = "--from")
     {
         try
         {
@@ -25,12 +26,12 @@ internal sealed record LocalFile(string Path, byte[] Content, UnixFileMode? Mode
                 ? new LocalFile(path, content[..length], stream is FileStream { CanSeek: true } file
                     ? File.GetUnixFileMode(file.SafeFileHandle) & Permissions
                     : null)
-                : throw CommandFailure.Usage("--from", path, $"a file of at most {EffectiveFile.BytesMax} bytes");
+                : throw CommandFailure.Usage(option, path, $"a file of at most {EffectiveFile.BytesMax} bytes");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw CommandFailure.Usage(
-                "--from", path,
+                option, path,
                 $"a file that can be read: {(Directory.Exists(path) ? "this is a directory" : e.Message)}");
         }
     }

@@ -36,6 +36,10 @@ internal sealed class SessionReader(CommandSession session) : IClusterReader
         }
     }
 
+    public Task ReadAuditAsync(Action<AuditRecord> take, CancellationToken cancellation) => session.Cluster.ReadAsync(
+        (via, options) => new AuditService.AuditServiceClient(via).ListAudit(new(), options),
+        answer => take(answer.Record), cancellation);
+
     public async Task<T?> AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
         where T : class
