@@ -43,6 +43,14 @@ public static class DurationText
         return text.ToString();
     }
 
+    /// <summary>Writes a measured time for people, as "0.012 s", "3.8 s" or "2m5s".</summary>
+    public static string Measured(TimeSpan time) => time.TotalSeconds switch
+    {
+        < 1 and var seconds => string.Create(CultureInfo.InvariantCulture, $"{seconds:0.0##} s"),
+        < 60 and var seconds => string.Create(CultureInfo.InvariantCulture, $"{seconds:F1} s"),
+        var seconds => Format(TimeSpan.FromSeconds(Math.Round(seconds))),
+    };
+
     /// <summary>Reads a duration with the units of agents, but without blanks. Only 0 needs no unit.</summary>
     public static bool TryParse(string text, out TimeSpan duration)
     {

@@ -1,3 +1,4 @@
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
@@ -21,6 +22,7 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
     private readonly Failures _failures;
     private readonly OutboxSender _sender;
     private readonly ScriptQueues _scripts;
+    private Timestamp? _quorumLost;
 
     public NotifyGrpcService(DriverSetup setup, string directory)
     {
@@ -94,8 +96,10 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
             _sender.Deliver(request.State.Outbox, request.Receivers);
             IncidentTracker.Advance(next, status, [.. HostRestarts.Take(
                 next, status, request.Boots), .. request.Events], request.Receivers);
-            downtimes = Bookkeeper.Advance(next, status, request.Events);
+            downtimes = Bookkeeper.Advance(next, status, request.Events, _quorumLost);
         }
+
+        _quorumLost = null;
         var reports = next.Outbox.Select(letter => letter.Notification)
             .ExceptBy(request.State.Outbox.Select(letter => letter.Notification.Id), report => report.Id).ToList();
 
@@ -112,6 +116,7 @@ internal sealed class NotifyGrpcService : NotifyService.NotifyServiceBase, IDisp
         var next = _alone.State.Clone();
         if (request.Status is { } status)
         {
+            _quorumLost = status.QuorumLost;
             NoQuorum.Advance(next, status, request.Receivers);
         }
 

@@ -1,5 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Microkernel.Model.Reports;
+using Microkernel.Notify.Downtimes;
 using Microkernel.V1;
 
 namespace Microkernel.Notify.Tests;
@@ -20,6 +21,28 @@ public sealed class DowntimeTests
 
         Assert.Equal((0, 7.5, 0), Seconds());
         Assert.Equal(_night.Letters[0].Notification.Incident, Assert.Single(_night.Downtimes).Incident);
+    }
+
+    [Fact]
+    public void Address_WithoutALink_CountsAlthoughItRuns()
+    {
+        _night.Happens("ProblemBegan", Severity.Info, "web", "problem", "MK-NO-LINK")
+            .Has("MK-NO-LINK", Severity.Critical, "web").Pass(11);
+
+        _night.Happens("ProblemEnded", Severity.Info, "web", "problem", "MK-NO-LINK").HasNo("MK-NO-LINK").Pass(60);
+
+        Assert.Equal((0, 15, 0), Seconds());
+    }
+
+    [Fact]
+    public void Quorum_ThatWasLostForAWhile_LeavesThatTimeUnknown()
+    {
+        var lost = _night.Status.Time;
+        _night.Status.Time += TimeSpan.FromSeconds(30).ToDuration();
+
+        _night.Downtimes.AddRange(Bookkeeper.Advance(_night.State, _night.Status, [], lost)!.Downtimes);
+
+        Assert.Equal((0, 0, 30), Seconds());
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Model.Verdicts;
 using Microkernel.Notify.Downtimes;
 using Microkernel.Notify.Incidents;
 using Microkernel.Notify.V1;
@@ -53,6 +54,9 @@ internal sealed class Night
             Status.Time += TimeSpan.FromSeconds(1).ToDuration();
             if (Status.Quorate)
             {
+                Status.Silences.Clear();
+                Status.Problems.ToList().ForEach(problem => problem.Silence = null);
+                Silences.AddTo(Status, State.Silences);
                 if (Own.Incidents.Count > 0 && !NoQuorum.HandOver(Own, State, Status.Time.ToDateTimeOffset()))
                 {
                     Own = new NotifyState();

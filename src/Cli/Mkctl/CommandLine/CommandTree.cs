@@ -9,6 +9,7 @@ using Microkernel.Cli.Commands.Members;
 using Microkernel.Cli.Commands.Postgres;
 using Microkernel.Cli.Commands.Rebalancing;
 using Microkernel.Cli.Commands.Security;
+using Microkernel.Cli.Commands.Silencing;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Help;
 using Microkernel.Cli.Jobs;
@@ -91,6 +92,9 @@ internal static class CommandTree
         {
             new NotifyTestCommand(environment),
         });
+        root.Add(SilenceCommand.Acknowledge(environment));
+        root.Add(SilenceCommand.Silence(environment));
+        root.Add(new UnsilenceCommand(environment));
         AddStorage(root, environment);
         root.Add(new BackupCommand(environment));
         root.Add(new RestoreCommand(environment));
@@ -111,6 +115,7 @@ internal static class CommandTree
         root.Add(CreateCommand.All(environment));
         root.Add(new SetCommand(environment));
         root.Add(new EditCommand(environment));
+        root.Add(new RollbackCommand(environment));
         root.Add(new RenameCommand(environment));
         root.Add(new LabelCommand(environment));
         root.Add(new ResourceSwitchCommand(ResourceSwitch.Enable, environment));

@@ -8,12 +8,12 @@ internal static partial class CommandGroups
     public static IReadOnlyList<(string Purpose, string Commands)> All { get; } =
     [
         ("see the state", "status why events get incidents availability plan version"),
-        ("change the configuration", "create set edit apply delete rename label diff explain"),
+        ("change the configuration", "create set edit apply rollback delete rename label diff explain"),
         ("operate resources",
             "move rebalance restart reload enable disable ban unban cleanup refresh manage unmanage cancel job"),
         ("operate nodes", "standby unstandby maintenance node cluster fence"),
         ("manage storage and guests", "pool volume vm drbd md postgres gateway"),
-        ("manage drivers and notifications", "driver agent notify"),
+        ("manage drivers and notifications", "driver agent notify acknowledge silence unsilence"),
         ("check and investigate", "doctor drill history logs replay simulate graph log report"),
         ("set up and recover a cluster", "init join leave backup backups restore resume recover"),
         ("control access", "token cert secret audit"),

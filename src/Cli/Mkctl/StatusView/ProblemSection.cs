@@ -30,8 +30,9 @@ internal static class ProblemSection
         page.WriteText($"For a problem's run-book: mkctl explain {faults[0].Cause.Code}", tone: Tone.Faint);
     }
 
-    private static (string, Severity, string) ShapeOf(Problem problem) =>
-        (problem.Code, problem.Severity, Repetition.Shape(problem.Message, problem.About?.Name ?? string.Empty));
+    private static (string, Severity, bool, string) ShapeOf(Problem problem) =>
+        (problem.Code, problem.Severity, problem.Silence is null,
+            Repetition.Shape(problem.Message, problem.About?.Name ?? string.Empty));
 
     private static void WriteConsequences(StatusPage page, List<Problem> consequences)
     {
@@ -59,7 +60,8 @@ internal static class ProblemSection
         };
         var about = problem.About is { Name.Length: > 0 } a ? $"  {a.Kind}/{a.Name}" : string.Empty;
         var more = others.Count > 0 ? $" and {others.Count} more" : string.Empty;
-        page.WriteText($"{word} {problem.Code}{about}{more}", tone: tone);
+        var mark = problem.Silence is null ? "" : problem.Silence.Until is null ? " (acknowledged)" : " (silenced)";
+        page.WriteText($"{word} {problem.Code}{about}{more}{mark}", tone: tone);
         page.WriteText(problem.Message, indent: 4);
         if (problem.About?.Kind == "Resource")
         {

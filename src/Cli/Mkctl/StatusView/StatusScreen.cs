@@ -23,6 +23,15 @@ internal static class StatusScreen
             isWide ? null : session.Terminal.Width, session.Terminal.ToLocal);
         StatusSummary.Write(page, status);
         ProblemSection.Write(page, status);
+        if (status.Silences.Count > 0)
+        {
+            page.WriteTitle("No messages about");
+            foreach (var silence in status.Silences)
+            {
+                page.WriteText(SilenceText.Line(silence, session.Terminal.ToLocal));
+            }
+        }
+
         PendingSection.Write(page, status, isWide);
         NodeSection.Write(page, status, isWide);
         ResourceSection.Write(page, status, isWide);

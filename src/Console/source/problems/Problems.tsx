@@ -8,6 +8,7 @@ import { naturally } from "../components/words";
 import { causes, consequencesOf, severityOf } from "./problems";
 import { remediesOf } from "./remedies";
 import { runbooks } from "./RunbookPage";
+import { noteOn, silenceOffers } from "./silences";
 
 /** More problems of one code than this are one entry. */
 const apartMax = 3;
@@ -55,6 +56,7 @@ function One({ problem }: { problem: Problem }) {
       <p>
         {cause}
         <Results all={consequencesOf(problem)} />
+        {problem.silence && <span class="faint"> {noteOn(problem.silence)}</span>}
       </p>
       <RunbookLink code={code} />
       <Fold summary="Details">
@@ -68,6 +70,7 @@ function One({ problem }: { problem: Problem }) {
             <p>
               <code class="faint">{code}</code>
             </p>
+            <Offers offers={silenceOffers(problem)} />
           </>
         )}
       </Fold>

@@ -14,7 +14,7 @@ import type { Action, Offer } from "../components/question";
 import { count, some } from "../components/words";
 import { ban, bansOf, unban } from "./bans";
 import { awaitMoves } from "./moveOutcome";
-import { restart, restartFromPart } from "./restart";
+import { reloadOffers, restart, restartFromPart } from "./restart";
 import { placesOf, promotedOn, specOfWhole, titleOfWhole, type Whole } from "./whole";
 
 const calls = OperationService.method;
@@ -171,6 +171,7 @@ export function resourceOffers(chosen: readonly Whole[]): Offer[] {
     ...(only ? [edit(titleOfWhole(only))] : []),
     ...(only ? restartFromPart(only) : []),
     ...of(runs, restart),
+    ...(only ? reloadOffers(only) : []),
     ...of(() => true, ban),
     ...of(({ name }) => bansOf([name]).length > 0, unban),
     ...(mayGroup

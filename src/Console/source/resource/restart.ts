@@ -1,7 +1,7 @@
 // Restarts. A job restarts the members of a database in turn; all else is stopped and started again by one call.
 import { OperationService } from "../../generated/microkernel/v1/operation_pb.js";
 import type { ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
-import { operations } from "../api/clients";
+import { operations, patient } from "../api/clients";
 import { wordsFor } from "../api/failures";
 import { resources } from "../api/status";
 import { go } from "../app/route";
@@ -74,4 +74,23 @@ export function restartFromPart({ members }: Whole): Action[] {
   const name = members.find((one) => one.database && !isDatabase(one))?.database?.name;
   const database = resources.value.find((one) => one.name === name && one.nodes.length > 0);
   return database ? [{ ...restart([alone(database)]), label: "Restart the database" }] : [];
+}
+
+/** Has one resource read its configuration, or restarts it while those that depend on it keep running. */
+export function reloadOffers({ kind, name, members }: Whole): Action[] {
+  if (kind !== "resource" || !members.some(({ nodes, database }) => nodes.length > 0 && !database)) return [];
+  const offer = (label: string, text: string, restart: boolean): Action => ({
+    label,
+    needs: OperationService.method.reload,
+    question: { title: `${label}: ${name}?`, text: [text] },
+    run: async () => {
+      const { failure, nodes } = await operations.reload({ resource: name, restart }, patient);
+      if (failure) throw new Error(failure);
+      return `${name} was ${restart ? "restarted" : "reloaded"} on ${nodes.join(", ")}.`;
+    },
+  });
+  return [
+    offer("Reload", "It reads its configuration and its Files again, without a stop.", false),
+    offer("Restart alone", "The resources that depend on it keep running. The cluster refuses this unless it is a daemon.", true),
+  ];
 }

@@ -8,8 +8,8 @@ using Microkernel.V1;
 
 namespace Microkernel.Api.Alerts;
 
-/// <summary>Serves the incidents that the notify drivers have reported.</summary>
-internal sealed class IncidentServiceImpl(IKeyValueStore store, ClusterTracker tracker)
+/// <summary>Serves the incidents that the notify drivers have reported, and takes silences.</summary>
+internal sealed class IncidentServiceImpl(IKeyValueStore store, ClusterTracker tracker, SilenceRequests silences)
     : IncidentService.IncidentServiceBase
 {
     public override async Task ListIncidents(
@@ -30,4 +30,10 @@ internal sealed class IncidentServiceImpl(IKeyValueStore store, ClusterTracker t
             await responseStream.SendAsync(new() { Incident = incident }, context.CancellationToken);
         }
     }
+
+    public override Task<SetSilenceResponse> SetSilence(SetSilenceRequest request, ServerCallContext context) =>
+        silences.SetAsync(request, Caller.Of(context).Name, context.CancellationToken);
+
+    public override Task<EndSilenceResponse> EndSilence(EndSilenceRequest request, ServerCallContext context) =>
+        silences.EndAsync(request, context.CancellationToken);
 }

@@ -24,6 +24,8 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.ClusterService/WatchStatus", View | Scoped),
         new("/microkernel.v1.EventService/ListEvents", View | Scoped),
         new("/microkernel.v1.IncidentService/ListIncidents", View | Scoped),
+        new("/microkernel.v1.IncidentService/SetSilence", Operate, Changes: true),
+        new("/microkernel.v1.IncidentService/EndSilence", Operate, Changes: true),
         new("/microkernel.v1.AvailabilityService/GetAvailability", View | Scoped),
         new("/microkernel.v1.HistoryService/ListHistory", View | Scoped),
         new("/microkernel.v1.HistoryService/ListJournals", View | Scoped),

@@ -144,6 +144,7 @@ internal sealed class StatusBuilder(
         status.Problems.Add(problems);
         new ProblemCauses(status, plan).Link();
         ProblemSummaries.AddTo(status);
+        Silences.AddTo(status, snapshot.Notifications?.Silences ?? []);
         status.Health = HealthSummary.Of(status);
     }
 

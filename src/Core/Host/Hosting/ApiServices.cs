@@ -73,7 +73,7 @@ internal static class ApiServices
         services.AddSingleton<PlanQuery>().AddSingleton<Observations>().AddSingleton<GoalWaiter>()
             .AddSingleton<GoalForecast>();
         services.AddSingleton<ReadinessEndpoint>().AddSingleton<ResourceHealthEndpoint>()
-            .AddSingleton<VerdictEndpoint>().AddSingleton<IncidentServiceImpl>()
+            .AddSingleton<VerdictEndpoint>().AddSingleton<IncidentServiceImpl>().AddSingleton<SilenceRequests>()
             .AddSingleton<AvailabilityServiceImpl>();
         services.AddSingleton<INodeClients, NodeClients>().AddSingleton<SecurityMetrics>()
             .AddSingleton<CallRateLimiter>().AddSingleton<AuthorizationInterceptor>()

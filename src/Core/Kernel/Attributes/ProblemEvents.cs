@@ -19,10 +19,10 @@ internal static class ProblemEvents
         var earlier = NodeAttributes.ProblemIn(before.Attributes.GetValueOrDefault(at)?.Value, resource);
         var now = NodeAttributes.ProblemIn(value, resource);
         return earlier?.Code == now?.Code ? null
-            : now is null ? About("ProblemEnded", $"{earlier!.Code} on {at.Node} has ended for {resource}")
-            : About("ProblemBegan", $"{now.Code} on {at.Node}: {now.Message}");
+            : now is null ? About("ProblemEnded", earlier!.Code, $" has ended for {resource}")
+            : About("ProblemBegan", now.Code, $": {now.Message}");
 
-        Event About(string code, string message) =>
-            EventFactory.About("Resource", resource, code, Severity.Info, message);
+        Event About(string code, string problem, string rest) => EventFactory.About(
+            "Resource", resource, code, Severity.Info, $"{problem} on {at.Node}{rest}", ("problem", problem));
     }
 }

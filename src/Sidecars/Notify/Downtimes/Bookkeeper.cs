@@ -14,6 +14,10 @@ namespace Microkernel.Notify.Downtimes;
 internal sealed class Bookkeeper
 {
     private const int CauseCharacters = 200;
+    private const string NoLink = "MK-NO-LINK";
+
+    /// <summary>The ocf driver reports a link that has been down for so long.</summary>
+    private static readonly TimeSpan LinkNotice = TimeSpan.FromSeconds(4);
 
     /// <summary>The status and the events about one change may be so far apart.</summary>
     private static readonly TimeSpan Lag = TimeSpan.FromSeconds(5);
@@ -26,6 +30,7 @@ internal sealed class Bookkeeper
     private readonly GetStatusResponse _status;
     private readonly List<Service> _services;
     private readonly Dictionary<string, (Service Service, ResourceStatus Part)> _parts;
+    private readonly HashSet<string> _unreachable;
     private readonly DowntimePage _ended = new();
 
     private Bookkeeper(NotifyState state, GetStatusResponse status)
@@ -33,6 +38,7 @@ internal sealed class Bookkeeper
         _state = state;
         _ledger = state.Ledger ??= new Ledger { Observed = status.Time };
         _status = status;
+        _unreachable = [.. status.Problems.Where(one => one.Code == NoLink).Select(one => one.About.Name)];
         _services = [.. Service.AllOf(status)];
         _parts = _services.SelectMany(service => service.Parts, (service, part) => (service, part))
             .ToDictionary(one => one.part.Name);
@@ -41,7 +47,12 @@ internal sealed class Bookkeeper
     private Timestamp Now => _status.Time;
 
     /// <summary>Brings the ledger up to a status, and returns the downtimes that have ended; null for none.</summary>
-    public static DowntimePage? Advance(NotifyState state, GetStatusResponse status, IReadOnlyList<Event> events)
+    /// <param name="state">Has the ledger.</param>
+    /// <param name="status">The status now.</param>
+    /// <param name="events">Those since the last status.</param>
+    /// <param name="quorumLost">Since when this node has had no quorum, if it has just regained it.</param>
+    public static DowntimePage? Advance(
+        NotifyState state, GetStatusResponse status, IReadOnlyList<Event> events, Timestamp? quorumLost = null)
     {
         if (status.Resources.Count == 0 && state.Ledger is null)
         {
@@ -56,6 +67,17 @@ internal sealed class Bookkeeper
         }
 
         keeper._services.ForEach(keeper.Compare);
+        if (quorumLost is not null && status.Time.Since(quorumLost) > Lag * 2)
+        {
+            keeper._ended.Downtimes.Add(new Downtime
+            {
+                Kind = DowntimeKind.Unknown,
+                Since = Later(quorumLost, keeper._ledger.Observed),
+                Until = status.Time,
+                Cause = "there was no quorum",
+            });
+        }
+
         keeper.Conclude(hasEvents: events.Count > 0);
         return keeper._ended.Downtimes.Count > 0 ? keeper._ended : null;
     }
@@ -102,6 +124,12 @@ internal sealed class Bookkeeper
 
         var (service, part) = found;
         var account = _ledger.Services[service.Name];
+        if (happened.Facts.GetValueOrDefault("problem") == NoLink)
+        {
+            TakeLink(happened, service.Name);
+            return;
+        }
+
         if (KindBegunBy(happened, part, account.Open) is { } kind)
         {
             Begin(service.Name, kind, happened.Moment, happened.Message, part);
@@ -123,6 +151,22 @@ internal sealed class Bookkeeper
         if (happened.Resumes(part) && account.Awaited.Remove(part.Name) && account.Awaited.Count == 0)
         {
             End(account, happened.Moment);
+        }
+    }
+
+    /// <summary>A service whose address has no link runs and passes its check, but no client reaches it.</summary>
+    private void TakeLink(Event happened, string service)
+    {
+        var account = _ledger.Services[service];
+        var link = $"{happened.About.Name} link";
+        if (happened.Code == "ProblemBegan")
+        {
+            Begin(service, DowntimeKind.Unplanned, happened.Time - LinkNotice.ToDuration(), happened.Message);
+            account.Awaited.Add(link);
+        }
+        else if (account.Awaited.Remove(link) && account.Awaited.Count == 0)
+        {
+            End(account, happened.Time);
         }
     }
 
@@ -151,6 +195,12 @@ internal sealed class Bookkeeper
     private void Compare(Service service)
     {
         var account = _ledger.Services[service.Name];
+        if (account.Open is not null && service.Parts.Exists(part => _unreachable.Contains(part.Name)))
+        {
+            account.ServesSince = null;
+            return;
+        }
+
         if (service.Fault() is not { } fault)
         {
             account.ServesSince ??= account.Open is null ? null : Now;

@@ -5,8 +5,9 @@ using Microkernel.V1;
 namespace Microkernel.Notify.Incidents;
 
 /// <summary>
-/// Keeps problems from becoming incidents while they are to be expected: those that the cluster is working on, and the
-/// reserve that is missing because a node is. What outlasts its cause is reported after all. Pure.
+/// Keeps problems from becoming incidents while they are to be expected: those that the cluster is working on, those
+/// of planned work, and the reserve that is missing because a node is. What outlasts its cause is reported after all.
+/// Pure.
 /// </summary>
 internal static class ExpectedProblems
 {
@@ -20,6 +21,8 @@ internal static class ExpectedProblems
         var hasLoss = state.Incidents.Any(incident => incident.HasLoss);
         var isAway = hasLoss && status.Problems.Any(problem =>
             problem.Code is "MK-NODE-OFFLINE" or "MK-NODE-UNCLEAN" or "MK-WITNESS-LOST");
+        var work = new PlannedWork(state, status);
+        work.Follow();
         var before = state.Expected.Clone();
         state.Expected.Clear();
         var news = new List<Problem>();
@@ -29,9 +32,10 @@ internal static class ExpectedProblems
             var since = earlier is null || earlier.Equals(NotYet) ? status.Time : earlier;
             var followsLoss = (hasLoss || earlier is not null) && topic.All(IsLackOfReserve);
             // An operator has taken that host out of service, and knows that it is no reserve.
-            var isPlanned = topic.All(one => IsLackOfReserve(one) && one.CausedBy?.Code == "MK-NODE-LEFT");
+            var isPlanned = topic.All(
+                one => work.Explains(one) || (IsLackOfReserve(one) && one.CausedBy?.Code == "MK-NODE-LEFT"));
             if (known.Contains(topic.Key) || status.Time.Since(since) >= Patience
-                || !(followsLoss || isPlanned || topic.All(problem => problem.Transient)))
+                || !(followsLoss || isPlanned || topic.All(one => one.Transient || work.MayHaveLeft(one))))
             {
                 news.AddRange(topic);
             }

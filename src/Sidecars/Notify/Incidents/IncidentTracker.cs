@@ -38,12 +38,14 @@ internal sealed class IncidentTracker
     private readonly GetStatusResponse _status;
     private readonly IReadOnlyList<Receiver> _receivers;
     private readonly ILookup<string, Problem> _problems;
+    private readonly Muting _muting;
     private readonly Dictionary<string, (Incident Incident, Topic Topic)> _topics = [];
 
     private IncidentTracker(NotifyState state, GetStatusResponse status, IReadOnlyList<Receiver> receivers)
     {
         (_state, _status, _receivers) = (state, status, receivers);
         _problems = ExpectedProblems.Filter(state, status);
+        _muting = new Muting(status, _problems);
         foreach (var incident in state.Incidents)
         {
             foreach (var topic in incident.Topics)
@@ -78,6 +80,7 @@ internal sealed class IncidentTracker
         }
 
         Interruptions.Forget(state, status);
+        Muting.Prune(state, status);
 
         // Storing the state raises the revision: following that would never end.
         if (events.Count > 0 || state.Revision == 0)
@@ -135,6 +138,7 @@ internal sealed class IncidentTracker
         {
             Outages.TakeOperation(_state, happened, _status);
             Interruptions.Take(_state, happened, _status);
+            PlannedWork.Take(_state, happened);
         }
     }
 
@@ -179,6 +183,7 @@ internal sealed class IncidentTracker
             known.Incident.Facts.Severity = severity;
         }
 
+        known.Topic.Unheard = true;
         return known;
     }
 
@@ -196,9 +201,9 @@ internal sealed class IncidentTracker
         }
 
         // The first Alert hears of what is open.
-        if (incident is { Unsent: true, Phase: Phase.Open } && _receivers.Count > 0)
+        if ((incident is { Unsent: true, Phase: Phase.Open } && _receivers.Count > 0) || _muting.HasHeldBack(incident))
         {
-            Post(incident);
+            Post(incident, wasOpen: true);
             return;
         }
 
@@ -271,8 +276,14 @@ internal sealed class IncidentTracker
                 incident.Phase = Phase.Over;
             }
 
+            foreach (var topic in incident.Topics.Where(topic => topic.Severity == 0))
+            {
+                topic.Unheard = false;
+            }
+
             return;
         }
+
         foreach (var topic in incident.Topics)
         {
             (topic.Severity, topic.BetterSince) = (Present(topic), null);
@@ -303,9 +314,9 @@ internal sealed class IncidentTracker
 
         CountEscalation(incident, wasCritical);
         NotificationText.Name(incident, ProblemsOf(incident), _status);
+        var wasOpen = incident.Phase == Phase.Open;
         incident.Phase = incident.Reported == 0 ? Phase.Over : Phase.Open;
-        Post(incident);
-        if (incident.Facts.Severity == Severity.Critical)
+        if (!Post(incident, wasOpen) || incident.Facts.Severity == Severity.Critical)
         {
             return;
         }
@@ -336,7 +347,7 @@ internal sealed class IncidentTracker
     {
         foreach (var outage in incident.Facts.Outages.Where(outage => outage.Until is null))
         {
-            var topic = new Topic { Name = Topics.OfResource(outage.Resource), Touched = Now };
+            var topic = new Topic { Name = Topics.OfResource(outage.Resource), Touched = Now, Unheard = true };
             if (_topics.TryAdd(topic.Name, (incident, topic)))
             {
                 incident.Topics.Add(topic);
@@ -370,7 +381,7 @@ internal sealed class IncidentTracker
         {
             incident.Phase = Phase.Over;
             Outages.Settle(incident, _status, _ => true);
-            Post(incident);
+            Post(incident, wasOpen: true);
         }
         foreach (var topic in incident.Topics.Where(topic => topic.Severity == 0 && Now.Since(topic.Touched) >= Lasting)
             .ToList())
@@ -382,11 +393,13 @@ internal sealed class IncidentTracker
     private List<Problem> ProblemsOf(Incident incident) =>
         [.. incident.Topics.SelectMany(topic => _problems[topic.Name]).OrderByDescending(problem => problem.Severity)];
 
-    private void Post(Incident incident)
+    /// <summary>Returns false if a silence holds the message back.</summary>
+    private bool Post(Incident incident, bool wasOpen)
     {
+        var passes = _muting.Passes(incident, wasOpen);
         var letter = new Letter { Notification = NotificationText.Of(incident, ProblemsOf(incident), _status) };
         letter.Alerts.Add(_receivers
-            .Where(receiver => receiver.Spec.Script is null
+            .Where(receiver => passes && receiver.Spec.Script is null
                 && (!receiver.Spec.CriticalOnly || incident.Facts.Severity == Severity.Critical))
             .Select(receiver => receiver.Name));
         _state.Outbox.Add(letter);
@@ -396,12 +409,12 @@ internal sealed class IncidentTracker
             _state.Outbox.RemoveAt(0);
         }
 
-        if (incident.Phase != Phase.Over)
+        if (incident.Phase == Phase.Over)
         {
-            return;
+            incident.Facts.Causes.Clear();
+            incident.Facts.Outages.Clear();
         }
 
-        incident.Facts.Causes.Clear();
-        incident.Facts.Outages.Clear();
+        return passes;
     }
 }

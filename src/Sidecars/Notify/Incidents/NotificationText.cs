@@ -228,9 +228,7 @@ internal static class NotificationText
     public static string Cut(string text, int length) =>
         text.Length <= length ? text : text[..(char.IsHighSurrogate(text[length - 1]) ? length - 1 : length)] + "...";
 
-    private static string Span(TimeSpan span) => span.TotalSeconds < 60
-        ? string.Create(CultureInfo.InvariantCulture, $"{span.TotalSeconds:F1} s")
-        : DurationText.Format(TimeSpan.FromSeconds(Math.Round(span.TotalSeconds)));
+    private static string Span(TimeSpan span) => DurationText.Measured(span);
 
     private static string Moment(Timestamp time) =>
         time.ToDateTimeOffset().ToLocalTime().ToString("yyyy-MM-dd HH:mm:ss zzz", CultureInfo.InvariantCulture);

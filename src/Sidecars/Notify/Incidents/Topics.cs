@@ -13,6 +13,9 @@ internal static class Topics
 
     public static string OfResource(string resource) => $"resource/{resource}";
 
+    /// <summary>Returns the name of what a topic is about.</summary>
+    public static string SubjectOf(string topic) => topic.Split('/', 2).ElementAtOrDefault(1) ?? "";
+
     /// <summary>Whether it is a forecast of the drill, which also disappears when it has come true.</summary>
     public static bool IsForecast(string topic) => topic.StartsWith("MK-DRILL", StringComparison.Ordinal);
 

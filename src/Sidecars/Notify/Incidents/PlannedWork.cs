@@ -1,0 +1,59 @@
+using Microkernel.Notify.V1;
+using Microkernel.V1;
+
+namespace Microkernel.Notify.Incidents;
+
+/// <summary>Tells which warnings an operator expects of a job, a standby or a maintenance. Pure.</summary>
+internal sealed class PlannedWork(NotifyState state, GetStatusResponse status)
+{
+    /// <summary>Work that takes longer may have been forgotten, and its warnings are reported.</summary>
+    private static readonly TimeSpan LengthMax = TimeSpan.FromHours(1);
+
+    /// <summary>For so long afterwards, replicas catch up and the drill looks again.</summary>
+    private static readonly TimeSpan Aftermath = TimeSpan.FromMinutes(1);
+
+    private readonly bool _takesHosts = status.Pending.Any(one => one is { Kind: PendingKind.Job, Undo: not "" })
+        || status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT")
+        || (status.Nodes.Any(node => node.Standby) && status.Problems.All(one => one.Code != "MK-NODE-QUARANTINED"));
+
+    private readonly bool _isInMaintenance = status.Maintenance || status.Nodes.Any(node => node.Maintenance)
+        || status.Resources.Any(one => one is { Managed: false, Verdict.Availability: Availability.Unknown });
+
+    private bool IsUnderWay => _takesHosts || _isInMaintenance;
+
+    /// <summary>Notes a stop that no incident explains, as in a move.</summary>
+    public static void Take(NotifyState state, Event happened)
+    {
+        if (happened is { Code: "OperationStarted", Operation: "stop" or "demote" }
+            && state.Incidents.All(incident => incident.DueSince is null))
+        {
+            state.WorkEnded = happened.Time;
+        }
+    }
+
+    /// <summary>Notes in the state when work begins and ends.</summary>
+    public void Follow()
+    {
+        if (!IsUnderWay && state.WorkBegan is not null)
+        {
+            state.WorkEnded = status.Time;
+        }
+        else if (state.WorkEnded is { } ended && status.Time.Since(ended) >= Aftermath)
+        {
+            state.WorkEnded = null;
+        }
+
+        state.WorkBegan = IsUnderWay ? state.WorkBegan ?? status.Time : null;
+    }
+
+    public bool Explains(Problem problem) => problem.Severity == Severity.Warning && state.WorkBegan is { } began
+        && status.Time.Since(began) < LengthMax
+        && (Topics.IsForecast(problem.Code) || (_takesHosts && IsLackOfCopy(problem))
+            || (_isInMaintenance && problem.Code is "MK-MAINTENANCE" or "MK-RESOURCE-UNKNOWN"));
+
+    public bool MayHaveLeft(Problem problem) => problem.Severity == Severity.Warning && state.WorkEnded is not null
+        && (Topics.IsForecast(problem.Code) || IsLackOfCopy(problem));
+
+    private static bool IsLackOfCopy(Problem problem) =>
+        problem.Code is "MK-RESOURCE-DEGRADED" or "MK-DRBD-DISCONNECTED";
+}
