@@ -75,6 +75,7 @@ internal sealed class FenceHistoryCommand : WatchableCommand
     private static Cell Result(FencingRecord fencing) => fencing switch
     {
         { ConfirmedByHand: true } => new Cell("confirmed", Tone.Warning),
+        { VerifiedOff: true, FoundOff: true } => new Cell("found off", Tone.Good),
         { VerifiedOff: true } => new Cell("off", Tone.Good),
         { Withdrawn: true } => new Cell("withdrawn", Tone.Warning),
         _ => new Cell("FAILED", Tone.Bad),
@@ -84,6 +85,5 @@ internal sealed class FenceHistoryCommand : WatchableCommand
         $"{shot.Action} by {shot.Device}{(shot.Took is { } took ? $" ({Text(took.ToTimeSpan())})" : "")}: "
         + (shot.Succeeded ? shot.Action == "off" ? "verified" : "done" : shot.Reason);
 
-    private static string Text(TimeSpan time) =>
-        DurationText.Format(TimeSpan.FromMilliseconds(Math.Round(time.TotalMilliseconds)));
+    private static string Text(TimeSpan time) => DurationText.Measured(time);
 }

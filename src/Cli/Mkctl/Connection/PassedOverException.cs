@@ -6,6 +6,9 @@ internal enum PassedOver
     /// <summary>There is no connection to it, or that broke.</summary>
     Unreachable,
 
+    /// <summary>The user may not open its socket.</summary>
+    Forbidden,
+
     /// <summary>It has the connection and does not answer: it is busy, or hangs.</summary>
     Silent,
 

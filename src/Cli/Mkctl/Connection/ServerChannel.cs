@@ -97,6 +97,7 @@ internal static class ServerChannel
 
         // The runtime's text for a missing socket speaks of addresses.
         return address.EndPoint is UnixDomainSocketEndPoint unix && !File.Exists(unix.ToString())
+            && e is not SocketException { SocketErrorCode: SocketError.AccessDenied }
             ? "no such socket"
             : e.Message;
     }

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using Google.Rpc;
 using Grpc.Core;
@@ -25,7 +26,10 @@ internal static partial class RpcFailures
     {
         if (ConnectException.Of(e) is { } unreached)
         {
-            return new PassedOverException(server, PassedOver.Unreachable, unreached.Reason);
+            var isForbidden = server.EndPoint is UnixDomainSocketEndPoint
+                && unreached.InnerException is SocketException { SocketErrorCode: SocketError.AccessDenied };
+            return new PassedOverException(
+                server, isForbidden ? PassedOver.Forbidden : PassedOver.Unreachable, unreached.Reason);
         }
 
         // A server that ends cancels its calls.
@@ -90,6 +94,13 @@ internal static partial class RpcFailures
                 ExitCodes.Unreachable, "The cluster takes no changes now: no server has a quorum and a leader.",
                 "'mkctl status' shows which nodes are missing: start them or repair their network, and try again.",
                 reasons);
+        }
+
+        if (refusals is [{ Why: PassedOver.Forbidden }])
+        {
+            return new CommandFailure(
+                ExitCodes.Unreachable, "You may not use the core's socket.",
+                "Run mkctl with sudo, or use a certificate with --context.", reasons);
         }
 
         var isLocal = refusals.All(r => r.Server == ServerAddress.Default);

@@ -20,7 +20,7 @@ internal static class PlanView
         CommandSession session, GetPlanRequest request, CancellationToken cancellation)
     {
         var plan = await AskAsync(session, request, cancellation);
-        session.Print(plan, plan.Actions.Select(Title), () => Show(session, plan));
+        session.Print(plan, plan.Actions.Select(Title), () => Show(session, plan, onlyChanges: false));
         return ExitCodes.Ok;
     }
 
@@ -44,8 +44,8 @@ internal static class PlanView
             : ExitCodes.Refused;
     }
 
-    /// <summary>Prints a plan for people.</summary>
-    public static void Show(CommandSession session, GetPlanResponse plan)
+    /// <summary>Prints a plan for people. A dry run leaves out the resources that stay as they are.</summary>
+    public static void Show(CommandSession session, GetPlanResponse plan, bool onlyChanges = true)
     {
         if (plan.Actions.Count == 0)
         {
@@ -65,11 +65,14 @@ internal static class PlanView
             steps.Write(session.Out, session.Style, session.TableWidth);
         }
 
-        if (plan.Placements.Count > 0)
+        var acted = plan.Actions.Select(action => action.Resource).ToHashSet();
+        var shown = plan.Placements.Where(place => !onlyChanges || session.Format == OutputFormat.Wide
+            || place.Node.Length == 0 || acted.Contains(place.Resource)).ToList();
+        if (shown.Count > 0)
         {
             session.Out.WriteLine();
             var places = new TextTable("RESOURCE", "GOES TO");
-            foreach (var place in plan.Placements)
+            foreach (var place in shown)
             {
                 places.Add(place.Resource, NodeOf(place));
                 places.AddNote(place.Reason, Tone.Faint);

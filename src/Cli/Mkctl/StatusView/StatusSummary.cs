@@ -34,8 +34,7 @@ internal static class StatusSummary
 
         var leader = status.Leader.Length > 0 ? status.Leader : status.Quorate ? "none: an election is under way"
             : "none";
-        page.WriteFact(
-            "Leader", $"{leader} (term {status.Term})", status.Leader.Length > 0 ? Tone.Plain : Tone.Warning);
+        page.WriteFact("Leader", leader, status.Leader.Length > 0 ? Tone.Plain : Tone.Warning);
         if (status.HasChosenVoters())
         {
             page.WriteFact("Voters", Names(status, node => node.Voter));

@@ -134,7 +134,9 @@ internal sealed class DrillRouter(
         }
         catch (RpcException e) when (e.StatusCode is StatusCode.Unavailable or StatusCode.Internal)
         {
-            throw CallErrors.Precondition($"microkernel-drill on {self.Node} does not answer: {e.Reason()}");
+            // The detail of a failed connection is the text of an exception.
+            var reason = e.Status.DebugException is null ? $": {e.Reason()}" : "";
+            throw CallErrors.Precondition($"microkernel-drill on {self.Node} does not answer{reason}");
         }
     }
 }

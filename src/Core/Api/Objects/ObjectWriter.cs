@@ -149,9 +149,8 @@ internal sealed class ObjectWriter(
         var found = await agents.AskAsync(snapshot, planned, changed, described, request, ct);
         await RefuseAsync(found, snapshot, changes, request.Strict, ct);
         response.FieldWarnings.Add(found.Warnings);
-        response.FieldWarnings.Add(request.DryRun
-            ? Warnings.ByField([.. after.Values], planned.Agents)
-            : Warnings.OfChange(snapshot.Objects.Values, [.. after.Values], request.Objects, planned.Agents));
+        response.FieldWarnings.Add(
+            Warnings.OfChange(snapshot.Objects.Values, [.. after.Values], request.Objects, planned.Agents));
         response.Warnings.Add(response.FieldWarnings.Select(FieldWarnings.Sentence));
         return new(changes, AuditOf(snapshot, changed, gone), (revision, admitted) => new ApplyResponse(response)
         {

@@ -54,7 +54,8 @@ internal static class DrillSummary
             // Findings stay until the next drill: a change of the cluster is no reason to report them resolved.
             if (!isOverdue)
             {
-                problems.AddRange(Found(report, status));
+                problems.AddRange(Found(report, status)
+                    .Select(one => doubt is null ? one : new(one) { Message = $"At the last drill, {one.Message}" }));
             }
             else if (status.Quorate)
             {

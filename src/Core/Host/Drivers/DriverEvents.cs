@@ -2,6 +2,7 @@ using Microkernel.Core.Drivers.Swapping;
 using Microkernel.Kernel;
 using Microkernel.Kernel.Events;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Core.Drivers;
@@ -26,7 +27,9 @@ internal sealed class DriverEvents(EventRecorder events, NodeIdentity self)
     public void Ended(string driver, string reason, TimeSpan wait)
     {
         var ms = EventFactory.Milliseconds(wait);
-        Record(driver, "DriverEnded", Severity.Warning, $"{reason}; it is started again in {ms} ms", ("wait_ms", ms));
+        Record(
+            driver, "DriverEnded", Severity.Warning, $"{reason}; it is started again in {DurationText.Measured(wait)}",
+            ("wait_ms", ms));
     }
 
     private void Record(string driver, string code, Severity severity, string what, params (string, string)[] more) =>

@@ -12,7 +12,7 @@ internal static class MembershipEvents
 
     public static Event Silent(string node, TimeSpan silence) => EventFactory.About(
         "Node", node, "NodeSilent", Severity.Warning,
-        $"{node} does not respond on any ring (last heard {EventFactory.Milliseconds(silence)} ms ago)",
+        $"{node} does not respond on any ring (last heard {DurationText.Measured(silence)} ago)",
         ("silence_ms", EventFactory.Milliseconds(silence)));
 
     public static Event Suspect(string node, TimeSpan grace) => EventFactory.About(
@@ -21,12 +21,12 @@ internal static class MembershipEvents
 
     public static Event NearMiss(string node, TimeSpan silence) => EventFactory.About(
         "Node", node, "NodeAnswered", Severity.Info,
-        $"{node} answers again after {EventFactory.Milliseconds(silence)} ms of silence, and is not fenced",
+        $"{node} answers again after {DurationText.Measured(silence)} of silence, and is not fenced",
         ("silence_ms", EventFactory.Milliseconds(silence)));
 
     public static Event Restarted(string node, TimeSpan silence) => EventFactory.About(
         "Node", node, "NodeRestarted", Severity.Warning,
-        $"{node} is back with a new core after {EventFactory.Milliseconds(silence)} ms of silence: its host has "
+        $"{node} is back with a new core after {DurationText.Measured(silence)} of silence: its host has "
         + "rebooted, or its daemons were restarted");
 
     public static Event Lost(string node, string reason) => EventFactory.About(
@@ -56,7 +56,7 @@ internal static class MembershipEvents
         var took = EventFactory.Milliseconds(fencing.Took.ToTimeSpan());
         return EventFactory.About(
             "Node", fencing.Node, "FencingSucceeded", Severity.Warning,
-            $"{fencing.Node} is verified off by {device} after {took} ms"
+            $"{fencing.Node} is verified off by {device} after {DurationText.Measured(fencing.Took.ToTimeSpan())}"
                 + (wait > TimeSpan.Zero ? $", of which the cluster itself waited {wait.TotalSeconds:F0} s" : "")
                 + (fencing.FoundOff ? "; it was already off" : ""),
             ("device", device), ("duration_ms", took), ("found_off", fencing.FoundOff ? "true" : "false"));
@@ -111,5 +111,5 @@ internal static class MembershipEvents
 
     public static Event QuorumLost(string node, TimeSpan since) => EventFactory.About(
         "Node", node, "QuorumLost", Severity.Critical,
-        $"{node} has had no quorum for {EventFactory.Milliseconds(since)} ms and stops what it runs");
+        $"{node} has had no quorum for {DurationText.Measured(since)} and stops what it runs");
 }

@@ -1,5 +1,6 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
+using Microkernel.Model;
 using Microkernel.Node.V1;
 using Microkernel.V1;
 using ExecuteResponse = Microkernel.Driver.V1.ExecuteResponse;
@@ -19,14 +20,16 @@ internal static class OperationEvents
 
     public static Event Ended(Order kind, string resource, ExecuteResponse response, OperationFailure? failure)
     {
-        var took = EventFactory.Milliseconds(response.Duration?.ToTimeSpan() ?? default);
+        var length = response.Duration?.ToTimeSpan() ?? default;
+        var took = EventFactory.Milliseconds(length);
+        var after = length > TimeSpan.Zero ? $" after {DurationText.Measured(length)}" : "";
         var remark = kind == Order.Stop && response.Reason.Length > 0 ? $": {response.Reason}" : "";
         return failure is null
             ? EventFactory.About("Resource", resource, "OperationSucceeded", Severity.Info,
-                $"{Name(kind)} {resource} succeeded in {took} ms{remark}", ("operation", Name(kind)),
-                ("duration_ms", took))
+                $"{Name(kind)} {resource} succeeded in {DurationText.Measured(length)}{remark}",
+                ("operation", Name(kind)), ("duration_ms", took))
             : EventFactory.About("Resource", resource, "OperationFailed", Severity.Warning,
-                $"{Name(kind)} {resource} failed after {took} ms: {failure.Reason}", ("operation", Name(kind)),
+                $"{Name(kind)} {resource} failed{after}: {failure.Reason}", ("operation", Name(kind)),
                 ("duration_ms", took), ("exit_code", $"{failure.ExitCode}"), OutcomeOf(failure));
     }
 

@@ -51,14 +51,14 @@ internal sealed class ReplayCommand : ClusterCommand
             {
                 session.Out.WriteLine(
                     $"{HistoryLines.DateOf(session, record.Time)}  planned by {record.Node}, version {record.Plan.Version}");
-                PlanView.Show(session, then);
+                PlanView.Show(session, then, onlyChanges: false);
                 session.Out.WriteLine();
                 session.Out.WriteLine(same
                     ? "The scheduler of this version plans the same."
                     : session.Style.Paint("The scheduler of this version plans differently:", Tone.Warning));
                 if (!same)
                 {
-                    PlanView.Show(session, today);
+                    PlanView.Show(session, today, onlyChanges: false);
                 }
             });
         return ExitCodes.Ok;

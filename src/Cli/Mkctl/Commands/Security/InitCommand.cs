@@ -42,7 +42,7 @@ internal sealed class InitCommand : ClusterCommand
     };
 
     private readonly Option<uint?> _invite = OptionValues.Count(
-        "--invite", "Number of join commands to print for further nodes. Default: 2.");
+        "--invite", "Number of join commands to print for further nodes. Default: 1 on a terminal, otherwise 2.");
 
     /// <summary>Creates the command.</summary>
     public InitCommand(CommandEnvironment environment)
@@ -107,7 +107,7 @@ internal sealed class InitCommand : ClusterCommand
         });
         session.Remark(toDo is not null
             ? $"{toDo}\nThen 'mkctl node add NAME' prints what to run on each further node."
-            : "The core is running. Each command above lets one host join within the next hour; 'mkctl node add "
+            : "The core is running. Each join command lets one host join within the next hour; 'mkctl node add "
             + "NAME' prints more.");
         await HostChecks.RemarkOnNewNodeAsync(
             session, setup.ConfigurationFile, _node.IsWitness(session) ? null : name, cancellation);
@@ -131,7 +131,7 @@ internal sealed class InitCommand : ClusterCommand
     {
         await FirstNode.WaitUntilItLeadsAsync(session, cancellation);
         var lines = new List<string>();
-        for (var i = 0; i < (session.Value(_invite) ?? 2); i++)
+        for (var i = 0; i < (session.Value(_invite) ?? (session.Terminal.OutIsTerminal ? 1u : 2u)); i++)
         {
             lines.Add(
                 await JoinCommandLine.CreateAsync(session, node: null, isWitness: false, lifetime: null, cancellation));
