@@ -67,7 +67,7 @@ chaos: deps publish ## Break three real nodes in every way for MINUTES=3, drawn 
 soak: deps publish ## Keep three real nodes busy for MINUTES=120, and look for leaks (docs/laboratory.md).
 	@$(LAB_PROGRAM) soak $(if $(MINUTES),--minutes $(MINUTES)) $(if $(SEED),--seed $(SEED))
 
-year: publish ## Play EVENTS=60 events of an ordinary year on one pair, drawn from SEED=1, or those in ONLY; STACK=storage on DRBD.
+year: publish ## Play EVENTS=64 events of an ordinary year on one pair, drawn from SEED=1, or those in ONLY; STACK=storage on DRBD.
 	@packaging/deps demo systemd-container mmdebstrap debhelper openipmi openssh-client python3-psycopg2
 	@$(if $(filter storage,$(STACK)),programs=$$(packaging/dist) && MICROKERNEL_PROGRAMS=$$programs) tests/year/run \
 		$(if $(STACK),--stack $(STACK)) $(if $(SEED),--seed $(SEED)) $(if $(EVENTS),--events $(EVENTS)) $(ONLY)

@@ -157,7 +157,7 @@ def maintenance(pair, host):
 def standby(pair, host):
     pair.lift_bans()
     pair.do(host, f"mkctl standby {host} --wait")
-    pair.let_monitors_run()
+    sleep(30)
     pair.do(host, f"mkctl unstandby {host}")
 
 

@@ -3,7 +3,7 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Callable
 
-SERVICES = ("site", "shop", "ledger", "pg")
+SERVICES = ("site", "shop", "ledger", "portal", "pg")
 EVERY_SERVICE = dict.fromkeys(SERVICES, 1)
 # In `interrupts`, this stands for each service that runs on the event's host when it begins.
 ITS_SERVICES = "its services"
@@ -28,8 +28,10 @@ class Event:
     # Whether the other host loses its power too.
     blackout: bool = False
     person: bool = False
-    # Planned work may page nobody.
+    # Planned work may page nobody, and sends at most one message.
     planned: bool = False
+    # Whether it is one power cut, which sends one page and one all-clear.
+    one_page: bool = False
     # For how many seconds of an outage the status may stay green. A brief disturbance is tolerated for five.
     unnoticed: int = 6
     # The checks that this version is known to fail, each with the subject of the missing repair.

@@ -54,7 +54,7 @@ def kernel_panic(pair, host):
         host_hang(pair, host)
 
 
-@event(on="pg", interrupts=A_FAILOVER, power=True)
+@event(on="pg", interrupts=A_FAILOVER, power=True, one_page=True)
 def power_cut(pair, host):
     """The BMC keeps its power, so the cluster can switch the host on again."""
     host.power("off")

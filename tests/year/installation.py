@@ -7,8 +7,9 @@ from services.lab import each
 from waiting import until
 
 FILES = Path(__file__).parent / "files"
-ADDRESSES = {"site": "10.1.4.152", "shop": "10.1.4.153", "ledger": "10.1.4.154", "pg": "10.1.4.164"}
-PORTS = {"site": 80, "shop": 8080, "ledger": 8081}
+ADDRESSES = {"site": "10.1.4.152", "shop": "10.1.4.153", "ledger": "10.1.4.154", "portal": "10.1.4.155",
+             "pg": "10.1.4.164"}
+PORTS = {"site": 80, "shop": 8080, "ledger": 8081, "portal": 8082}
 PAGER = ("10.1.4.100", 8000)
 PASSWORD = "lab-password"
 LEDGER_AGENT = "/usr/lib/ocf/resource.d/office/ledger"
@@ -17,6 +18,7 @@ MEMBERS = {
     "shop": "shop-app ocf:heartbeat:docker image=localhost/shop:1 "
             "run_opts='--network=host --volume=/var/www/html:/www'",
     "ledger": "ledger-app ocf:office:ledger home=/opt/ledger-1",
+    "portal": "portal-app systemd:portal --needs-file portal-release --needs-file portal-certificate",
 }
 
 
@@ -35,6 +37,9 @@ def configure_networks(host):
 def prepare(host):
     configure_networks(host)
     host.write(LEDGER_AGENT, (FILES / "ledger").read_text(), 755)
+    host.write("/opt/portal", (FILES / "portal").read_text(), 755)
+    host.write("/etc/systemd/system/portal.service",
+               "[Service]\nExecStart=/opt/portal\nExecReload=kill -HUP $MAINPID\n")
     host.write("/root/prepare-host", (FILES / "prepare-host").read_text(), 755)
     host.run("/root/prepare-host")
     host.run("apt-get update; apt-get install --yes --no-install-recommends microkernel microkernel-etcd-gateway")
@@ -53,10 +58,21 @@ def add_pager(host):
     host.run("mkctl apply -f -; mkctl notify test", f"""
         kind: Alert
         metadata: {{ name: pager }}
-        spec: {{ criticalOnly: true, webhook: {{ url: "http://{PAGER[0]}:{PAGER[1]}/" }} }}""")
+        spec: {{ webhook: {{ url: "http://{PAGER[0]}:{PAGER[1]}/" }} }}""")
+
+
+def new_certificate(host, days_left):
+    """Writes a key and a certificate for 90 days to /root/portal.pem, and returns the certificate."""
+    return host.run(f"""cd /root
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=portal -keyout portal.pem \
+            -not_before $(date -ud '{days_left - 90} days' +%y%m%d%H%M%SZ) -days {days_left} -out portal.crt 2>/dev/null
+        tee -a portal.pem <portal.crt""")
 
 
 def declare_services(host):
+    new_certificate(host, 90)
+    host.run("""mkctl create file portal-certificate --from /root/portal.pem --path /etc/portal/certificate.pem --secret
+        echo 200 | mkctl create file portal-release --from - --path /etc/portal/release""")
     for group, member in MEMBERS.items():
         address = f"{group}-ip ocf:heartbeat:IPaddr2 ip={ADDRESSES[group]} cidr_netmask=24"
         for resource in address, member:

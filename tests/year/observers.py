@@ -8,7 +8,7 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 import status
 from installation import PAGER
 from services.lab import Failure
-from verdict import Sighting
+from verdict import Message, Sighting
 
 
 class Processes:
@@ -75,7 +75,7 @@ class Colour:
 
 
 class Pager(HTTPServer):
-    """Receives the critical notifications."""
+    """Receives the notifications. Only a critical one that is open pages somebody."""
 
     class Request(BaseHTTPRequestHandler):
         timeout = 5
@@ -89,6 +89,7 @@ class Pager(HTTPServer):
         super().__init__(PAGER, self.Request)
         self.note = note
         self.pages = []
+        self.messages = {}
 
     def server_bind(self):
         """Does without a name server, which the lab does not have."""
@@ -96,6 +97,9 @@ class Pager(HTTPServer):
 
     def receive(self, message):
         self.note(f"the pager shows ({message['state']}): {message['summary']}")
-        if status.means(message["state"], "open"):
+        is_page = status.means(message["state"], "open") and status.means(message["severity"], "critical")
+        began = datetime.fromisoformat(message["began"]).timestamp()
+        self.messages[message["id"]] = Message(began, is_page, message["summary"])
+        if is_page:
             # A message can be delivered long after it was written.
             self.pages.append(Sighting(datetime.fromisoformat(message["time"]).timestamp(), message["summary"]))

@@ -194,6 +194,7 @@ class Pair:
 
         since = self.judged_until
         self.judged_until = time.time()
+        seen.since, seen.until = since, self.judged_until
         seen.outages = [outage for client in self.clients for outage in client.outages() if outage.end > since]
         seen.power_cuts = new(self.power.cuts)
         seen.twice = new(self.processes.twice)

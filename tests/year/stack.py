@@ -33,6 +33,13 @@ class Stack(ABC):
         """Yields what is wrong with its data after a day, apart from lost writes."""
         return ()
 
+    def modernise(self, host):  # noqa: B027
+        """After an upgrade, declares what the earlier release did not have."""
+
+    def review(self, pair, days):
+        """Returns remarks on the whole year, and its faults."""
+        return [], []
+
     def interlude(self, hosts, day):
         """Returns a day that has to come before a drawn one, if there is any."""
         return None

@@ -2,7 +2,8 @@ import unittest
 
 from draw import draw, named
 from event import A_FAILOVER, Event
-from verdict import Outage, Played, Seen, Sighting, has_failed, judge
+from review import downtime_faults, job_faults, message_faults
+from verdict import Message, Outage, Played, Seen, Sighting, has_failed, judge
 
 FREE = Event("free", planned=True, side=True)
 CRASH = Event("crash", interrupts={"site": 1})
@@ -69,6 +70,28 @@ class VerdictTests(unittest.TestCase):
         self.assertTrue(has_failed(findings(CUT, calls=sightings("down"))))
         self.assertFalse(has_failed(findings(PLUG, calls=sightings("down"))))
         self.assertTrue(has_failed(findings(PLUG, calls=sightings("down"), outages=outages("site"))))
+
+
+class ReviewTests(unittest.TestCase):
+    def is_quiet(self, event, *pages):
+        day = [Played(event, "n1", set())], Seen(since=0, until=60)
+        return not list(message_faults([day], [Message(30, page, "") for page in pages]))
+
+    def test_planned_work_may_send_one_message(self):
+        self.assertEqual([True, False], [self.is_quiet(FREE, False), self.is_quiet(FREE, False, False)])
+
+    def test_power_cut_sends_one_page_and_one_all_clear(self):
+        cut = Event("cut", one_page=True)
+        sent = [(True, False), (False,), (), (True, True, False), (True, False, False)]
+        self.assertEqual([True, True, False, False, False], [self.is_quiet(cut, *pages) for pages in sent])
+
+    def test_job_has_one_run_for_each_date(self):
+        found = [len(list(job_faults(runs, 100, 50, 320))) for runs in ([101, 260, 305], [101, 305], [101, 102, 305])]
+        self.assertEqual([0, 1, 2], found)
+
+    def test_downtime_may_differ_by_a_tenth_or_two_seconds_an_incident(self):
+        cases = [([5, 5], 6), ([5, 5], 5), ([100], 109), ([100], 111)]
+        self.assertEqual([0, 1, 0, 1], [len(list(downtime_faults("a", *case))) for case in cases])
 
 
 class DrawTests(unittest.TestCase):

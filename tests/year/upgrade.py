@@ -41,6 +41,7 @@ def upgrade(pair, desk):
     pair.let_monitors_run()
     if left := old & versions(pair):
         raise Failure(f"a core of {left.pop()} still runs")
+    pair.stack.modernise(desk)
 
 
 def versions(pair):

@@ -20,6 +20,13 @@ class Sighting(NamedTuple):
     subject: str
 
 
+class Message(NamedTuple):
+    # When its incident began.
+    began: float
+    is_page: bool
+    summary: str
+
+
 class Played(NamedTuple):
     event: Event
     host: str
@@ -34,6 +41,8 @@ class Finding(NamedTuple):
 
 @dataclass
 class Seen:
+    since: float = 0
+    until: float = 0
     outages: list = field(default_factory=list)
     power_cuts: list = field(default_factory=list)
     twice: list = field(default_factory=list)
