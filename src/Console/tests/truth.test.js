@@ -17,6 +17,7 @@ import "./truth/previews.js";
 import "./truth/reports.js";
 import "./truth/roles.js";
 import "./truth/sessions.js";
+import "./truth/silences.js";
 
 /** 74 resources move; payroll, which the plan names last, is left without a node. */
 function withLoss() {

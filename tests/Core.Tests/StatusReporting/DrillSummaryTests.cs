@@ -59,7 +59,7 @@ public sealed class DrillSummaryTests
 
     [Fact]
     public void Status_FindingsOfOneObject_AreOneProblemThatOutlastsAChange() => Assert.Equal(
-        "first (and 1 more). The cluster would not survive the loss of a or b.",
+        "At the last drill, first (and 1 more). The cluster would not survive the loss of a or b.",
         Assert.Single(StatusOf(Drilled(Obstacle("first", "a"), Obstacle("second", "b")).Resources("web")
             .Run("a", "web")).Problems).Message);
 

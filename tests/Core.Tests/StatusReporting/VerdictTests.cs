@@ -247,7 +247,7 @@ public sealed class VerdictTests
     private static void AssertNotification(Row row, GetStatusResponse status)
     {
         var state = new NotifyState();
-        foreach (var minute in Enumerable.Range(0, 10))
+        foreach (var minute in Enumerable.Range(0, 70))
         {
             var time = status.Time + TimeSpan.FromMinutes(minute).ToDuration();
             IncidentTracker.Advance(state, new(status) { Time = time }, [], []);

@@ -26,7 +26,7 @@ public sealed class DowntimeTests
     [Fact]
     public void Address_WithoutALink_CountsAlthoughItRuns()
     {
-        _night.Happens("ProblemBegan", Severity.Info, "web", "problem", "MK-NO-LINK")
+        _night.Pass(10).Happens("ProblemBegan", Severity.Info, "web", "problem", "MK-NO-LINK")
             .Has("MK-NO-LINK", Severity.Critical, "web").Pass(11);
 
         _night.Happens("ProblemEnded", Severity.Info, "web", "problem", "MK-NO-LINK").HasNo("MK-NO-LINK").Pass(60);

@@ -104,6 +104,25 @@ public sealed class ApplicationTests : LabTest
             await second.ShellAsync("mkctl availability shop", Cancellation));
     }
 
+    [Fact]
+    public async Task Export_AppliedToFreshHosts_BringsTheApplicationBack()
+    {
+        string export;
+        await using (var old = await TestCluster.StartAsync(new UnitStack()))
+        {
+            export = await (await DeclareAsync(old)).ShellAsync("mkctl get all --export", Cancellation);
+        }
+
+        await using var cluster = await TestCluster.StartAsync(new UnitStack());
+        await cluster.Hosts[0].ShellAsync($"mkctl apply --wait -f - <<'EXPORT'\n{export}\nEXPORT", Cancellation);
+
+        Assert.DoesNotMatch("generation:|revision:|created:", export);
+        await cluster.WaitForAsync(
+            cluster.Hosts[0].Name,
+            status => status.Resources.Any(one => one is { Name: "app", Verdict.Availability: Availability.Available }),
+            "the application");
+    }
+
     private static async Task<SystemdHost> DeclareAsync(TestCluster<ServiceStack> cluster)
     {
         var host = await cluster.Stack.ServingAsync();
@@ -128,7 +147,11 @@ public sealed class ApplicationTests : LabTest
     private static async Task DeployOneThatAnswers500Async(SystemdHost host)
     {
         Assert.Matches("(?s)status 500.*exit [1-9]", await DeployAsync(host, "500", ":"));
-        Assert.EndsWith("exit 0", (await DeployAsync(host, "200", ":")).Trim(), StringComparison.Ordinal);
+        Assert.Matches(
+            "(?s)MK-RESOURCE-DOWN app: acknowledged.*CRITICAL MK-RESOURCE-DOWN +Resource/app \\(acknowledged\\)",
+            await host.ShellAsync("mkctl acknowledge shop; mkctl status || :", Cancellation));
+        Assert.Equal(
+            "202\n", await host.ShellAsync("mkctl rollback shop --wait >&2; cat /etc/shop-release", Cancellation));
     }
 
     private static async Task BreakWhileItRunsAsync(TestCluster<ServiceStack> cluster, SystemdHost host)

@@ -45,6 +45,11 @@ internal sealed class FileReconciler(
             }
         }
 
+        foreach (var worker in workers.All)
+        {
+            worker.ForgetFailuresOfEarlierFiles();
+        }
+
         await files.PruneAsync(local.MaybeActive().SelectMany(active => active.Record.Parameters.Values), ct);
         return snapshot.OfKind(Object.SpecOneofCase.File).Any() || !snapshot.EarlierFiles.IsEmpty
             ? Interval

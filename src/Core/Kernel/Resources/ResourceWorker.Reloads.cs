@@ -76,6 +76,27 @@ internal sealed partial class ResourceWorker
         return End(start, response) is { Succeeded: false } end ? end.Reason : null;
     });
 
+    /// <summary>A corrected File gets a new try at once, as a corrected parameter does.</summary>
+    public void ForgetFailuresOfEarlierFiles()
+    {
+        if (HasFailedWithEarlierFiles())
+        {
+            context.Spawn(HandleAsync(() =>
+            {
+                if (HasFailedWithEarlierFiles())
+                {
+                    Write(ResourceOutcome.WithFailuresCleared(Record));
+                }
+            }));
+        }
+
+        bool HasFailedWithEarlierFiles() =>
+            Own is { State: RecordedState.Stopped, FencedForStop: null, FailedAsPrimary: null } record
+            && FailureCounts.LastOperation(record) is V1.Operation.Start or V1.Operation.Monitor
+            && tracker.Current.FilesOf(Name).Any(
+                file => Fingerprints.RevisionOf(file, tracker.Current) > record.LastFailure.Revision);
+    }
+
     /// <summary>The real action stays the unfinished one, which the next core goes by.</summary>
     private static ResourceRecord AsReload(ResourceRecord begun) =>
         (InstanceState.Of(begun) with { Observed = RecordedState.Started, Pending = PendingOrder.Reload })

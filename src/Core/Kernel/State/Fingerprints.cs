@@ -29,5 +29,10 @@ internal static class Fingerprints
         return Of(OfFile(file), [$"{secret?.Metadata.Generation}"]);
     }
 
+    /// <summary>Returns when a File or its Secret has last changed.</summary>
+    public static long RevisionOf(Object file, ClusterSnapshot snapshot) => Math.Max(
+        file.Metadata.Revision,
+        snapshot.Find(Object.SpecOneofCase.Secret, file.File.Secret?.Secret ?? "")?.Metadata.Revision ?? 0);
+
     private static byte[] ContentOf(V1.FileSpec file) => new V1.FileSpec(file) { OnChange = default }.ToByteArray();
 }

@@ -95,6 +95,7 @@ internal sealed class OcfAgent(
         }
 
         var judged = Judge(operation, CrashedPrimary.Judge(type, operation, OcfOutcome.Of(operation, result)));
+        judged = await PodmanContainer.JudgeAsync(type, operation, judged, cancellationToken);
         return judged with
         {
             Reason = judged.Reason.Length > 0 ? judged.Reason : hungUp,

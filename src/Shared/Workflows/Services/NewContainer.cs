@@ -8,7 +8,8 @@ namespace Microkernel.Workflows;
 /// <summary>The recipe for a group of an address and a container or Compose project, run by the stock agents.</summary>
 internal sealed partial class NewContainer(ContainerRecipe recipe, ContainerData? data)
 {
-    private string Folder => $"/etc/microkernel-containers/{recipe.Name}";
+    /// <summary>Without its file, the Compose agent kills the containers that are named after this folder.</summary>
+    private string Folder => $"/etc/microkernel-container-{recipe.Name}";
 
     private string Address => $"{RecipeAddresses.OfService(recipe.Address).Address}";
 

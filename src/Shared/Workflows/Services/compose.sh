@@ -1,5 +1,5 @@
 #!/bin/sh
-# The agent ocf:heartbeat:docker-compose calls this in place of docker-compose, as: compose -f FILE COMMAND...
+# The agent ocf:heartbeat:docker-compose calls this in place of docker-compose, and monitors what "ps" prints.
 set -eu
 project=@PROJECT@
 directory='@DIRECTORY@'
@@ -28,6 +28,7 @@ refuse() {
     exit 1
 }
 
+# The agent takes a failed "ps" or "down" to mean that nothing runs. So they are repeated until its timeout.
 case " $* " in
 *" up "*)
     mkdir -p "$directory"
@@ -41,14 +42,19 @@ case " $* " in
     compose up --detach --no-recreate --no-build --pull never
     ;;
 *" ps "*)
-    # The agent finds a failure if one of these does not run. One that has ended with 0 has done its work.
-    containers | xargs --no-run-if-empty docker inspect \
+    command -v docker >/dev/null || exit 0
+    until found=$(containers); do sleep 1; done
+    # A container that has ended with 0 has done its work.
+    echo "$found" | xargs --no-run-if-empty docker inspect \
         --format '{{if or .State.Running (ne .State.ExitCode 0)}}{{.Id}}{{end}}' | sed '/^$/d'
     ;;
 *" down "*)
     # Without the file, which may have changed since the start.
     cd /
-    docker compose --project-name "$project" down --remove-orphans
+    command -v docker >/dev/null || exit 0
+    until found=$(containers) && [ -z "$found" ]; do
+        docker compose --project-name "$project" down --remove-orphans || sleep 1
+    done
     ;;
 *)
     exec docker compose "$@"

@@ -17,6 +17,9 @@ public sealed class UnitStack(string prepare = ":", string unit = "counter") : S
     /// <summary>Gets further Debian packages of each host.</summary>
     public IReadOnlyList<string> Packages { get; init; } = [];
 
+    /// <summary>Gets their release of Debian, if they need another than the lab's.</summary>
+    public string? Suite { get; init; }
+
     public override string Service => "site";
 
     public override IReadOnlyList<Part> Parts =>
@@ -40,7 +43,7 @@ public sealed class UnitStack(string prepare = ":", string unit = "counter") : S
 
     public override int ServersMax => 3;
 
-    public override HostSpec Equip(HostSpec host) => host with { Packages = Packages };
+    public override HostSpec Equip(HostSpec host) => host with { Packages = Packages, Suite = Suite ?? host.Suite };
 
     public override Task PrepareAsync(SystemdHost host) => host.ShellAsync(prepare, Cancellation);
 

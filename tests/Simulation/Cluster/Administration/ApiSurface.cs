@@ -39,6 +39,7 @@ internal static class ApiSurface
         ["GuestService.ResetGuest"] = "it reaches only the inside of a guest",
         ["GuestService.PowerOffGuest"] = "its driver disables the guest by Apply, which is drawn",
         ["Object.alert"] = "only the notify sidecar reads it, and no sidecar is simulated",
+        ["IncidentService"] = "only the notify sidecar obeys a silence, and no sidecar is simulated",
         ["ResourceSpec.check"] = "the ocf driver runs it, and no application is simulated",
         ["ObjectMeta.generation"] = Stamped,
         ["ObjectMeta.created"] = Stamped,

@@ -123,6 +123,22 @@ internal static class Reloads
     }
 
     [Scenario(3)]
+    public static void File_CorrectedAfterItsStartHasFailedEverywhere_IsTriedAtOnce(Script script)
+    {
+        var host = BeginWithFile(script, OnChange.Restart);
+        foreach (var one in script.World.Hosts)
+        {
+            script.World.Moods.Always[(one.Name, "web", ResourceAction.Start)] = AgentMood.Fails;
+        }
+
+        script.Change(Kind.File, "site", file => file.File.Text = "bad");
+        script.Wait(600);
+        script.World.Moods.Always.Clear();
+
+        Expect(ChangeAndWait(script, host).Reached);
+    }
+
+    [Scenario(3)]
     public static void Wait_ForAServiceThatHasCrashedAndRunsAgain_Fails(Script script)
     {
         var host = Begin(script);

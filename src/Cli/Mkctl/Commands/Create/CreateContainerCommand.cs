@@ -66,9 +66,9 @@ internal sealed class CreateContainerCommand : StorageChangeCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl create container wiki 10.1.4.155/24 --image wiki:1.4 --volume fast:20G --data /data --check 80",
-            "One container on a new volume."),
-        ("mkctl create container shop 10.1.4.156/24 --compose compose.yaml --volume fast:20G",
+        ("mkctl create container wiki 10.1.4.5 --image wiki:1 --volume data --data /data",
+            "One container, with its data on an existing volume."),
+        ("mkctl create container shop 10.1.4.6 --compose shop.yaml --volume fast:20G",
             "The file's relative paths, such as ./db, are on the volume."),
     ];
 
