@@ -31,6 +31,9 @@ public sealed class ContainerRecipeTests
 
         Assert.Equal(["shop-compose", "shop-script", "shop-environment"], made["Resource/shop-app"].Resource.Files);
         Assert.Contains("directory='/srv/data/shop'", made["File/shop-script"].File.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            made["Resource/shop-app"].Resource.Operations,
+            one => one is { Operation: Operation.Stop, Timeout.Seconds: 300 });
         Assert.NotNull(made["File/shop-environment"].File.Secret);
     }
 

@@ -56,6 +56,17 @@ public sealed class QuietTests
     }
 
     [Fact]
+    public void PowerCut_NamesTheServiceAndNotItsJob()
+    {
+        _night.Status.Resources.Add(
+            new ResourceStatus { Name = "job", Agent = "schedule:job", State = RunState.Started });
+
+        _night.Loses("a").Pass(1).Fences("a").Happens("OperationSucceeded", Severity.Info, "job", "operation", "start");
+
+        Assert.Equal("web", Assert.Single(_night.Pass(30).Letters[0].Notification.Outages).Resource);
+    }
+
+    [Fact]
     public void Problem_ThatComesAndGoesInASilence_IsRecordedAndNotSent()
     {
         Silence(name: "a").Has("MK-CLOCK", Severity.Warning, "a").Pass(60).HasNo("MK-CLOCK").Pass(900);
@@ -74,6 +85,26 @@ public sealed class QuietTests
         _night.Pass(20).HasNo("MK-CLOCK").Pass(60);
 
         Assert.Equal([Clock, ClockOver], Sent);
+    }
+
+    [Fact]
+    public void Warning_ThatOutlastsItsSilenceAndTheOutageBesideIt_IsSent()
+    {
+        Silence().Has("MK-CLOCK", Severity.Warning, "a").Has("MK-RESOURCE-DOWN", Severity.Critical, "web").Pass(120);
+
+        _night.HasNo("MK-RESOURCE-DOWN").Pass(600);
+
+        Assert.Equal([Clock], Sent);
+    }
+
+    [Fact]
+    public void Host_FoundOffAfterAFencingThatWasWithdrawn_IsNotSaidToHaveLostPower()
+    {
+        _night.Happens("FencingStarted", Severity.Warning, "a", message: "its core is missing").Pass(3);
+
+        _night.Loses("a").Pass(1).Fences("a", foundOff: true).Pass(30);
+
+        Assert.StartsWith("CRITICAL: a was fenced", Assert.Single(Sent), StringComparison.Ordinal);
     }
 
     [Fact]

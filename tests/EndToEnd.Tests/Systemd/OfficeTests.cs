@@ -63,6 +63,12 @@ public sealed class OfficeTests : LabTest
             environment: { PORT: "${PORT}" }
             volumes: ["./www:/data"]
             depends_on: { init: { condition: service_completed_successfully } }
+          worker:
+            image: localhost/tickets:1
+            restart: unless-stopped
+            network_mode: none
+            environment: { PORT: "9" }
+            tmpfs: /data
         END
         echo PORT=8081 | mkctl create container tickets 10.1.4.156/24 --compose compose.yaml --env-file - \
             --volume office --check http://127.0.0.1:8081/
@@ -108,6 +114,12 @@ public sealed class OfficeTests : LabTest
         Assert.DoesNotContain(
             "MK-RESOURCE", await second.ShellAsync("mkctl status || :", Cancellation), StringComparison.Ordinal);
 
+        await second.ShellAsync(
+            """
+            docker rm --force microkernel-tickets-worker-1
+            until docker ps | grep microkernel-tickets-worker-1; do sleep 1; done; mkctl enable tickets --wait
+            """,
+            Cancellation);
         await DeployBadReleasesAsync(second, cluster.Hosts);
     }
 
@@ -131,15 +143,16 @@ public sealed class OfficeTests : LabTest
         var refusal = await desk.ShellAsync(
             """
             exec 2>&1
-            echo 'services: { web: { image: "localhost/tickets:1", network_mode: host } }' |
+            sed 's,tmpfs: /data,volumes: ["/var/lib/queue:/data"],' /etc/microkernel-container-tickets/compose.yaml |
                 mkctl create file tickets-compose --from - --replace --wait && exit 1
+            mkctl logs tickets-app
             mkctl rollback tickets --wait
             mkctl set wiki-app image=localhost/wiki:bare --wait && exit 1
             mkctl disable wiki --wait
             """,
             Cancellation);
 
-        Assert.Contains("the data in /data would stay on this host", refusal, StringComparison.Ordinal);
+        Assert.True(refusal.Contains("the data in /data would stay on this host", StringComparison.Ordinal), refusal);
         foreach (var host in hosts)
         {
             Assert.Equal("", await host.ShellAsync("podman ps --quiet", Cancellation));

@@ -317,8 +317,8 @@ internal sealed class LocalFiles(
         if (answer.Replaced.Length > 0)
         {
             events.Record(EventFactory.About(
-                "File", name, "FileReplaced", Severity.Warning, $"{file.Path} on {self.Node} {answer.Replaced}",
-                ("path", file.Path)));
+                "File", name, "FileReplaced", answer.WasFirst ? Severity.Info : Severity.Warning,
+                $"{file.Path} on {self.Node} {answer.Replaced}", ("path", file.Path)));
         }
     }
 

@@ -76,6 +76,7 @@ internal sealed class HostFiles(FileRecords records)
                 records.Put(after with { Fingerprints = [fingerprint, wanted.Fingerprint] });
             });
             (response.Written, response.Replaced, response.SavedIn) = (true, replaced, records.SavedIn(path));
+            response.WasFirst = before is null && replaced.Length > 0;
         }
         else if (before is { Fingerprints: [var only] } && only == fingerprint)
         {

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Google.Protobuf.WellKnownTypes;
 using Microkernel.Model;
 using Microkernel.V1;
 using Object = Microkernel.V1.Object;
@@ -32,9 +33,11 @@ internal sealed partial class NewContainer(ContainerRecipe recipe, ContainerData
         app.Files.Add(files.Where(one => one.File is not null).Select(one => one.Name()));
         app.Check = made.Check();
         string[] members = [$"{recipe.Name}-ip", $"{recipe.Name}-app"];
+        var role = recipe.Disabled ? TargetRole.Stopped : TargetRole.Unspecified;
+        var group = new GroupSpec { Members = { members }, TargetRole = role };
         List<Object> objects =
         [
-            new() { Metadata = new() { Name = recipe.Name }, Group = new() { Members = { members } } },
+            new() { Metadata = new() { Name = recipe.Name }, Group = group },
             new() { Metadata = new() { Name = members[0] }, Resource = address },
             new() { Metadata = new() { Name = members[1] }, Resource = app },
             .. files,
@@ -81,17 +84,22 @@ internal sealed partial class NewContainer(ContainerRecipe recipe, ContainerData
 
         using var template = new StreamReader(typeof(NewContainer).Assembly.GetManifestResourceStream("compose.sh")!);
         var script = template.ReadToEnd().Replace("@PROJECT@", $"microkernel-{recipe.Name}")
-            .Replace("@DIRECTORY@", data?.Directory ?? Folder).Replace("@REPLICATED@", data is null ? "no" : "yes");
+            .Replace("@DIRECTORY@", data?.Directory ?? Folder);
         var app = new ResourceSpec
         {
             Agent = "ocf:heartbeat:docker-compose",
             Parameters = { ["dirpath"] = Folder, ["ymlfile"] = "compose.yaml", ["binpath"] = $"{Folder}/compose" },
+            // The agent recommends seconds, but a project starts and stops its containers one after the other.
+            Operations = { Limit(Operation.Start, 5), Limit(Operation.Stop, 5), Limit(Operation.Monitor, 1) },
         };
         return (app, [
             File("compose.yaml", "compose", new() { Text = recipe.Compose, OnChange = OnChange.Restart }),
             File("compose", "script", new() { Text = script, Mode = "0755" }),
         ]);
     }
+
+    private static OperationSpec Limit(Operation operation, int minutes) =>
+        new() { Operation = operation, Timeout = TimeSpan.FromMinutes(minutes).ToDuration() };
 
     private Object[] EnvironmentFile()
     {

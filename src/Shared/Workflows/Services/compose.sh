@@ -3,8 +3,8 @@
 set -eu
 project=@PROJECT@
 directory='@DIRECTORY@'
-replicated=@REPLICATED@
 here=$(dirname "$0")
+servers=/run/$project.servers
 
 compose() {
     [ ! -e "$here/environment" ] || set -- --env-file "$here/environment" "$@"
@@ -12,15 +12,11 @@ compose() {
 }
 
 containers() {
-    docker ps --all --quiet --filter "label=com.docker.compose.project=$project"
+    docker ps --all --quiet --no-trunc --filter "label=com.docker.compose.project=$project"
 }
 
-# Prints the paths in the containers whose data a failover would leave behind.
-stranded() {
-    format='{{range .Mounts}}{{if .RW}}{{.Type}}|{{.Source}}|{{.Destination}}{{println}}{{end}}{{end}}'
-    containers | xargs --no-run-if-empty docker inspect --format "$format" | while IFS='|' read -r type source path; do
-        case $type:$replicated:$source/ in volume:* | bind:no:"$directory"/*) printf '%s ' "$path" ;; esac
-    done
+inspect() {
+    containers | xargs --no-run-if-empty docker inspect --format "$1"
 }
 
 refuse() {
@@ -28,33 +24,56 @@ refuse() {
     exit 1
 }
 
+# Whether a directory is, or would be made, on a disk that this host mounts at its boot.
+is_local() {
+    [ -d "$1" ] || [ ! -e "$1" ] || return 1
+    existing=$1
+    until [ -e "$existing" ]; do existing=$(dirname "$existing"); done
+    point=$(findmnt --first-only --noheadings --output TARGET --target "$existing")
+    [ "$point" = / ] || findmnt --fstab --evaluate --noheadings --output SOURCE --mountpoint "$point" | grep -q ^/dev/
+}
+
+check_mounts() {
+    inspect '{{range .Mounts}}{{.Type}}|{{.RW}}|{{.Source}}|{{.Destination}}{{println}}{{end}}' |
+        while IFS='|' read -r type writable source path; do
+            if [ "$type" = volume ] || { [ "$type:$writable" = bind:true ] && is_local "$source"; }; then
+                refuse "the data in $path would stay on this host: use a relative path on a volume, a tmpfs, or :ro"
+            elif [ "$type:$writable" = bind:false ] && [ ! -e "$source" ]; then
+                refuse "$source is missing, and Docker would put an empty directory in its place"
+            fi
+        done
+}
+
 # The agent takes a failed "ps" or "down" to mean that nothing runs. So they are repeated until its timeout.
 case " $* " in
 *" up "*)
     mkdir -p "$directory"
-    compose up --no-start --no-build --pull never --remove-orphans ||
+    compose up --no-start --no-build --pull never --force-recreate --remove-orphans ||
         refuse "Compose cannot create the containers: the file is wrong, or this host lacks an image"
-    paths=$(stranded)
-    [ -z "$paths" ] ||
-        refuse "the data in ${paths}would stay on this host: mount a relative path on a replicated volume, or a tmpfs"
+    check_mounts
+    inspect '{{.ID}} {{.HostConfig.RestartPolicy.Name}}' | awk '$2 ~ /always|unless-stopped/ { print $1 }' >"$servers"
     # Docker would otherwise start them at a boot, while they run on another host.
     containers | xargs docker update --restart no >/dev/null
     compose up --detach --no-recreate --no-build --pull never
     ;;
 *" ps "*)
     command -v docker >/dev/null || exit 0
-    until found=$(containers); do sleep 1; done
-    # A container that has ended with 0 has done its work.
-    echo "$found" | xargs --no-run-if-empty docker inspect \
-        --format '{{if or .State.Running (ne .State.ExitCode 0)}}{{.Id}}{{end}}' | sed '/^$/d'
+    until containers >/dev/null && states=$(inspect '{{.ID}} {{.State.Running}} {{.State.ExitCode}}'); do sleep 1; done
+    # A container may end with 0, unless Docker was told to restart it then.
+    { [ ! -e "$servers" ] || cat "$servers"; echo "$states" | awk '$2 == "true" || $3 { print $1 }'; } | sort -u
     ;;
 *" down "*)
     # Without the file, which may have changed since the start.
     cd /
     command -v docker >/dev/null || exit 0
+    # A stop that runs out of time gets the host fenced, so the containers are killed before that.
+    patience=$((${OCF_RESKEY_CRM_meta_timeout:-300000} * 3 / 4000))
+    timeout "$patience" docker compose --project-name "$project" down --remove-orphans || :
     until found=$(containers) && [ -z "$found" ]; do
-        docker compose --project-name "$project" down --remove-orphans || sleep 1
+        echo "$found" | xargs --no-run-if-empty docker rm --force || :
+        sleep 1
     done
+    rm -f "$servers"
     ;;
 *)
     exec docker compose "$@"

@@ -1,4 +1,5 @@
 using Microkernel.Model.Verdicts;
+using Microkernel.Notify.Incidents;
 using Microkernel.V1;
 
 namespace Microkernel.Notify.Downtimes;
@@ -13,7 +14,7 @@ internal sealed record Service(string Name, List<ResourceStatus> Parts)
 
     public static IEnumerable<Service> AllOf(GetStatusResponse status) =>
         from resource in status.Resources
-        where !resource.Deleted && !resource.Agent.StartsWith("schedule:", StringComparison.Ordinal)
+        where !resource.Deleted && resource.HasClients()
         group resource by resource.Database?.Name ?? (resource.Group.Length > 0 ? resource.Group : resource.Name)
         into parts
         let wanted = parts.Where(part => part.EffectiveAvailability() != Availability.Stopped).ToList()

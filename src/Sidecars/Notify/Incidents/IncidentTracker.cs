@@ -88,6 +88,13 @@ internal sealed class IncidentTracker
             state.Revision = Math.Max(state.Revision, status.Revision);
         }
 
+        // What has outlasted its incident unheard is news again.
+        foreach (var topic in state.Incidents.Where(one => one.Phase == Phase.Over)
+            .SelectMany(tracker._muting.Released))
+        {
+            topic.Severity = 0;
+        }
+
         foreach (var problems in tracker._problems)
         {
             tracker.TakeProblems(problems.Key);
@@ -201,7 +208,8 @@ internal sealed class IncidentTracker
         }
 
         // The first Alert hears of what is open.
-        if ((incident is { Unsent: true, Phase: Phase.Open } && _receivers.Count > 0) || _muting.HasHeldBack(incident))
+        if (incident.Phase == Phase.Open
+            && ((incident.Unsent && _receivers.Count > 0) || _muting.Released(incident).Any()))
         {
             Post(incident, wasOpen: true);
             return;

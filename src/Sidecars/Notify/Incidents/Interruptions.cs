@@ -1,4 +1,3 @@
-using Microkernel.Model.Goals;
 using Microkernel.Model.Verdicts;
 using Microkernel.Notify.V1;
 using Microkernel.V1;
@@ -54,7 +53,8 @@ internal static class Interruptions
         foreach (var (name, stopped) in state.Interrupted.ToList())
         {
             var resource = status.Resources.FirstOrDefault(one => one.Name == name);
-            var serves = resource is { State: RunState.Started } && !resource.AwaitsCheck()
+            var serves = resource is { State: RunState.Started }
+                && resource.Instances.All(instance => instance.Check is null or { State: CheckState.Passing })
                 && (!resource.Promotable || resource.Instances.Any(instance => instance.Promoted));
             if (resource is null || resource.EffectiveAvailability() == Availability.Stopped
                 || (serves && status.Time.Since(stopped) >= StatusLag))

@@ -21,9 +21,9 @@ internal sealed class Muting(GetStatusResponse status, ILookup<string, Problem> 
         }
     }
 
-    /// <summary>Whether an incident has a problem that was held back, and is no longer silenced.</summary>
-    public bool HasHeldBack(Incident incident) => incident is { Phase: Phase.Open, DueSince: null }
-        && incident.Topics.Any(topic => topic.Unheard && problems[topic.Name].Any(one => one.Silence is null));
+    /// <summary>Returns the topics of an incident that were held back, and are no longer silenced.</summary>
+    public IEnumerable<Topic> Released(Incident incident) => incident.Topics.Where(
+        topic => incident.DueSince is null && topic.Unheard && problems[topic.Name].Any(one => one.Silence is null));
 
     /// <summary>Tells whether the next message about an incident goes out, and notes that in the incident.</summary>
     public bool Passes(Incident incident, bool wasOpen)

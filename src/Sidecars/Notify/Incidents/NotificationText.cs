@@ -91,9 +91,10 @@ internal static class NotificationText
         };
     }
 
-    /// <summary>A device may have carried out a request that had seemed to fail.</summary>
+    /// <summary>A device may have carried out an earlier request that had seemed to fail, or was withdrawn.</summary>
     private static string EndOf(List<Event> fenced, Notification facts) =>
         fenced.TrueForAll(one => one.Facts.GetValueOrDefault("found_off") == "true")
+        && facts.Causes.Count(cause => cause.Code == "FencingStarted") <= fenced.Count
         && facts.Causes.All(cause => cause.Code != "FencingFailed") ? "lost power"
         : fenced.Count > 1 ? "were fenced"
         : "was fenced";

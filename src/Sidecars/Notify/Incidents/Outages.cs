@@ -52,7 +52,8 @@ internal static class Outages
         }
 
         // Instances of a clone come and go with their nodes while the others serve.
-        var isService = !resource.Disabled && (!resource.Cloned || operation is "promote" or "demote");
+        var isService = !resource.Disabled && resource.HasClients()
+            && (!resource.Cloned || operation is "promote" or "demote");
         foreach (var incident in state.Incidents.Where(incident => incident.Phase != Phase.Over))
         {
             var last = incident.Facts.Outages.LastOrDefault(outage => outage.Resource == resource.Name);
@@ -119,7 +120,7 @@ internal static class Outages
         }
 
         var own = incident.Topics.ToDictionary(topic => topic.Name);
-        foreach (var resource in status.Resources.Where(resource => IsDown(resource) && !isOfOther(resource.Name)))
+        foreach (var resource in status.Resources.Where(one => IsDown(one) && !isOfOther(one.Name)))
         {
             if (incident is { HasLoss: true, Settled: false } && !IsNewer(resource, incident))
             {
@@ -169,6 +170,7 @@ internal static class Outages
     /// <summary>What is unknown counts as down, unless it was running when it was last seen.</summary>
     private static bool IsDown(ResourceStatus resource) => resource.EffectiveAvailability() switch
     {
+        _ when !resource.HasClients() => false,
         Availability.Down => resource.Verdict is not { Planned: true, Transient: false },
         Availability.Unknown => resource.State != RunState.Started,
         _ => false,

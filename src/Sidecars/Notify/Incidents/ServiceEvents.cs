@@ -6,6 +6,11 @@ namespace Microkernel.Notify.Incidents;
 /// <summary>Reads what an event means for the service of a resource.</summary>
 internal static class ServiceEvents
 {
+    /// <summary>Tells whether clients wait for a resource. Nobody does for a scheduled job or a timer.</summary>
+    public static bool HasClients(this ResourceStatus resource) =>
+        !resource.Agent.StartsWith("schedule:", StringComparison.Ordinal)
+        && !resource.Agent.EndsWith(".timer", StringComparison.Ordinal);
+
     extension(Event happened)
     {
         public string? Operation => happened.Facts.GetValueOrDefault("operation");

@@ -12,6 +12,7 @@ internal static class ApiSurface
     private const string Credentials = "it changes only who may call; the hazard Certificates plays that";
     private const string Programs = "it starts a program of the real host; swaps and restarts are drawn as faults";
     private const string Previewed = "a drawn digest is only refused; the scenarios of Previews play it";
+    private const string Silenced = "only the notify sidecar obeys a silence, and no sidecar is simulated";
     private const string Stamped = "the cluster sets it";
 
     /// <summary>Calls, services and fields that are not drawn, each with the reason.</summary>
@@ -39,7 +40,8 @@ internal static class ApiSurface
         ["GuestService.ResetGuest"] = "it reaches only the inside of a guest",
         ["GuestService.PowerOffGuest"] = "its driver disables the guest by Apply, which is drawn",
         ["Object.alert"] = "only the notify sidecar reads it, and no sidecar is simulated",
-        ["IncidentService"] = "only the notify sidecar obeys a silence, and no sidecar is simulated",
+        ["IncidentService.SetSilence"] = Silenced,
+        ["IncidentService.EndSilence"] = Silenced,
         ["ResourceSpec.check"] = "the ocf driver runs it, and no application is simulated",
         ["ObjectMeta.generation"] = Stamped,
         ["ObjectMeta.created"] = Stamped,

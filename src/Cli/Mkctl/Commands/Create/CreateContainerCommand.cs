@@ -1,14 +1,16 @@
 using System.CommandLine;
+using System.Text.RegularExpressions;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Changes;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
+using Microkernel.Cli.Goals;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Create;
 
 /// <summary><c>mkctl create container</c>: an image or a Compose file, with an address and a volume.</summary>
-internal sealed class CreateContainerCommand : StorageChangeCommand
+internal sealed partial class CreateContainerCommand : StorageChangeCommand
 {
     private readonly Argument<string> _name = new("NAME")
     {
@@ -52,6 +54,11 @@ internal sealed class CreateContainerCommand : StorageChangeCommand
     private readonly Option<string?> _check =
         Text("--check", "CHECK", "Count it as down while this fails: a URL, a TCP port, or a shell command.");
 
+    private readonly Option<bool> _disabled = new("--disabled")
+    {
+        Description = "Do not start it before 'mkctl enable', so that you can copy its data to the volume.",
+    };
+
     /// <summary>Creates the command.</summary>
     public CreateContainerCommand(CommandEnvironment environment)
         : base("container", "Run an image or a Compose file with an address and a volume.", environment)
@@ -60,6 +67,7 @@ internal sealed class CreateContainerCommand : StorageChangeCommand
         Add(_address);
         Option[] options = [_image, _compose, _engine, _volume, _data, _ports, _runOptions, _environment, _check];
         Array.ForEach(options, Add);
+        Add(_disabled);
         AddCommonOptions();
     }
 
@@ -90,6 +98,7 @@ internal sealed class CreateContainerCommand : StorageChangeCommand
             Data = session.Value(_data) ?? "",
             Ports = { session.Value(_ports) ?? [] },
             RunOptions = { session.Value(_runOptions) ?? [] },
+            Disabled = session.Value(_disabled),
             Environment = await ReadAsync(session, _environment, cancellation) ?? "",
         };
         session.IfGiven(_image, image => recipe.Image = image);
@@ -97,10 +106,36 @@ internal sealed class CreateContainerCommand : StorageChangeCommand
         if (await ReadAsync(session, _compose, cancellation) is { } compose)
         {
             recipe.Compose = compose;
+            RequireNothingBeside(session.Value(_compose)!, recipe);
         }
 
         return await RecipeCalls.ExpandAsync(session, new() { Container = recipe }, OptionOf, cancellation);
     }
+
+    /// <inheritdoc/>
+    protected override Task<GoalTracker?> PursueAsync(
+        CommandSession session, IReadOnlyList<V1.Object> changed, CancellationToken cancellation) =>
+        session.Value(_disabled)
+            ? Task.FromResult<GoalTracker?>(null)
+            : base.PursueAsync(session, changed, cancellation);
+
+    /// <summary>An installation that has run here would start again without its settings and its data.</summary>
+    private static void RequireNothingBeside(string path, ContainerRecipe recipe)
+    {
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
+        var beside = RelativePath().Matches(recipe.Compose).Select(match => match.Value)
+            .Concat(recipe.Environment.Length == 0 ? [".env"] : []).Distinct()
+            .Where(name => Path.Exists(Path.Combine(folder, name))).ToList();
+        if (beside.Count > 0 && !recipe.Disabled)
+        {
+            throw new CommandFailure(
+                ExitCodes.Refused, $"{path} uses {string.Join(", ", beside)}, which the cluster would not have.",
+                $"Add --disabled, copy that to the directory on the volume, and run 'mkctl enable {recipe.Name}'.");
+        }
+    }
+
+    [GeneratedRegex(@"(?<![\w./])\.(/[\w.+/-]+|(?=/?:/))")]
+    private static partial Regex RelativePath();
 
     private static Option<string?> Text(string name, string value, string description) =>
         new(name) { Description = description, HelpName = value };
