@@ -105,6 +105,25 @@ public sealed class ApplicationTests : LabTest
     }
 
     [Fact]
+    public async Task Job_ThatIgnoresItsStop_IsKilledAndCostsNoHost()
+    {
+        await using var cluster = await TestCluster.StartAsync(new UnitStack());
+        var host = await cluster.Stack.ServingAsync();
+
+        await host.ShellAsync(
+            $"""
+            mkctl create resource backup schedule:job calendar=yearly --group site --wait \
+                command='trap "" TERM; touch /run/begun; sleep infinity'
+            mkctl agent run backup run --yes; until [ -e /run/begun ]; do sleep 0.2; done
+            mkctl standby {host.Name} --wait
+            """,
+            Cancellation);
+
+        await cluster.Stack.ServingAsync(other: host);
+        Assert.Empty(host.BootEnds);
+    }
+
+    [Fact]
     public async Task Export_AppliedToFreshHosts_BringsTheApplicationBack()
     {
         string export;

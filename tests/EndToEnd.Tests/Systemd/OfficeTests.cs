@@ -159,5 +159,7 @@ public sealed class OfficeTests : LabTest
         }
 
         await desk.ShellAsync("mkctl rollback wiki; mkctl enable wiki --wait", Cancellation);
+        await Task.WhenAll(hosts.Select(host => host.ShellAsync("systemctl stop docker.socket docker", Cancellation)));
+        await desk.ShellAsync("mkctl disable tickets --wait", Cancellation);
     }
 }

@@ -7,6 +7,9 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>Runs scheduled jobs as transient units, which outlive the driver and keep their results.</summary>
 internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : IJobHost
 {
+    /// <summary>A run is then killed, because a stop that runs out of time gets the host fenced.</summary>
+    public static readonly TimeSpan StopPatience = TimeSpan.FromMinutes(1);
+
     private const string RunPrefix = "Run ";
 
     private static readonly HostTool Env = new("env", "coreutils", TimeSpan.FromSeconds(10));
@@ -79,7 +82,7 @@ internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : 
         {
             if (!(await bus.ReadAsync(name, ct)).IsAtRest)
             {
-                await bus.RunJobAsync("StopUnit", name, ct);
+                await StopAsync(name, ct);
             }
         }
 
@@ -89,6 +92,20 @@ internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : 
 
     public Task<string> ChangeRecordAsync(string job, Func<string, string> change, CancellationToken ct) =>
         new StoredText(session, $"ocf/jobs/{job}").ChangeAsync(change, ct);
+
+    private async Task StopAsync(string unit, CancellationToken ct)
+    {
+        var stop = bus.RunJobAsync("StopUnit", unit, ct);
+        try
+        {
+            await stop.WaitAsync(StopPatience, ct);
+        }
+        catch (TimeoutException)
+        {
+            await Control.TryRunAsync(ct, "kill", "--signal=KILL", "--", unit);
+            await stop;
+        }
+    }
 
     [GeneratedRegex(@"^ *(?:Next elapse|\(in UTC\)): \w+ (\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)", RegexOptions.Multiline)]
     private static partial Regex Elapse();

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
@@ -37,7 +38,11 @@ internal sealed class ScheduledJobAgent(IJobHost host, string folder, TimeProvid
             Optional("user", "Who runs the command instead of root."),
             Optional("repeatable", "Whether a run that was cut off begins again.", ParameterType.Boolean, "false"),
         },
-        Actions = { Actions(intervalSeconds: 10) },
+        Actions =
+        {
+            Actions(intervalSeconds: 10).Where(action => action.Name != "stop"),
+            new AgentAction { Name = "stop", Timeout = (JobUnit.StopPatience * 3).ToDuration() },
+        },
         Commands = { new AgentCommand { Name = "run", Summary = "Run it now", Warning = "This is an extra run." } },
     });
 

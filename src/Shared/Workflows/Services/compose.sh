@@ -24,6 +24,11 @@ refuse() {
     exit 1
 }
 
+# No container runs without its shim.
+docker_is_gone() {
+    ! grep -qsx -e dockerd -e containerd-shim /proc/[0-9]*/comm
+}
+
 # Whether a directory is, or would be made, on a disk that this host mounts at its boot.
 is_local() {
     [ -d "$1" ] || [ ! -e "$1" ] || return 1
@@ -47,6 +52,7 @@ check_mounts() {
 # The agent takes a failed "ps" or "down" to mean that nothing runs. So they are repeated until its timeout.
 case " $* " in
 *" up "*)
+    containers >/dev/null || refuse "Docker does not run on this host"
     mkdir -p "$directory"
     compose up --no-start --no-build --pull never --force-recreate --remove-orphans ||
         refuse "Compose cannot create the containers: the file is wrong, or this host lacks an image"
@@ -57,19 +63,20 @@ case " $* " in
     compose up --detach --no-recreate --no-build --pull never
     ;;
 *" ps "*)
-    command -v docker >/dev/null || exit 0
-    until containers >/dev/null && states=$(inspect '{{.ID}} {{.State.Running}} {{.State.ExitCode}}'); do sleep 1; done
+    until containers >/dev/null && states=$(inspect '{{.ID}} {{.State.Running}} {{.State.ExitCode}}'); do
+        if docker_is_gone; then exit 0; fi
+        sleep 1
+    done
     # A container may end with 0, unless Docker was told to restart it then.
     { [ ! -e "$servers" ] || cat "$servers"; echo "$states" | awk '$2 == "true" || $3 { print $1 }'; } | sort -u
     ;;
 *" down "*)
     # Without the file, which may have changed since the start.
     cd /
-    command -v docker >/dev/null || exit 0
     # A stop that runs out of time gets the host fenced, so the containers are killed before that.
     patience=$((${OCF_RESKEY_CRM_meta_timeout:-300000} * 3 / 4000))
     timeout "$patience" docker compose --project-name "$project" down --remove-orphans || :
-    until found=$(containers) && [ -z "$found" ]; do
+    until { found=$(containers) && [ -z "$found" ]; } || docker_is_gone; do
         echo "$found" | xargs --no-run-if-empty docker rm --force || :
         sleep 1
     done
