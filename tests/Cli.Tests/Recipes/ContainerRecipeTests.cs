@@ -37,6 +37,18 @@ public sealed class ContainerRecipeTests
         Assert.NotNull(made["File/shop-environment"].File.Secret);
     }
 
+    [Fact]
+    public async Task Container_OnAVolumeThatAnotherUses_CannotMoveIt()
+    {
+        var first = await ExpandAsync(new(Shop) { Volume = "data" });
+        var recipe = new ContainerRecipe(Shop) { Name = "wiki", Address = "10.1.4.151/24", Volume = "data" };
+
+        var second = await Site.ExpandAsync(new() { Container = recipe }, [.. first.Values]);
+
+        Assert.Contains(first.Values, one => one.Colocation is { HasInfluence: false });
+        Assert.Contains(second.Objects, one => one.Colocation is { HasInfluence: true, Influence: false });
+    }
+
     [Theory]
     [InlineData("""{ "image": "rare" }""", "missing on vapp2 and vapp3")]
     [InlineData("""{ "engine": "podman" }""", "missing on vapp1")]

@@ -29,6 +29,14 @@ public sealed class RollbackTests : IClusterReader
     }
 
     [Fact]
+    public async Task Release_ThatChangedTheGroupToo_SaysThatThisStays()
+    {
+        Apply(App("2"), "{ kind: Group, metadata: { name: shop }, spec: { members: [app], priority: 1 } }");
+
+        Assert.Contains((await ExpandAsync()).Notes, note => note.Contains("Group/shop", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Disabling_IsNoRevision_AndStays()
     {
         Apply(App("2"));

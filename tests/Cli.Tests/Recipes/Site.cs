@@ -10,7 +10,7 @@ namespace Microkernel.Cli.Tests.Recipes;
 /// awaits its 20 MiB. Both its hosts have /cd.iso, and only vapp2 has /image, of 24 MiB. Docker has the
 /// image shop, which keeps data in /data, on all hosts, and the image rare on vapp1.
 /// </summary>
-internal sealed class Site : IClusterReader
+internal sealed class Site(params V1.Object[] more) : IClusterReader
 {
     private static readonly string[] Hosts = ["vapp1", "vapp2", "vapp3"];
     private static readonly string[] Drivers = ["drbd", "iscsi", "libvirt"];
@@ -31,8 +31,8 @@ internal sealed class Site : IClusterReader
         .. StorageObjects.Mount("data", "/srv/data"),
     ];
 
-    public static Task<ExpandResponse> ExpandAsync(ExpandRequest request) =>
-        RecipeBook.ExpandAsync(request, new Site(), TestContext.Current.CancellationToken);
+    public static Task<ExpandResponse> ExpandAsync(ExpandRequest request, params V1.Object[] more) =>
+        RecipeBook.ExpandAsync(request, new Site(more), TestContext.Current.CancellationToken);
 
     /// <summary>Serves it as a core that knows no recipes.</summary>
     public static async Task<ScriptedCluster> StartAsync() => (await ScriptedCluster.StartAsync())
@@ -43,7 +43,7 @@ internal sealed class Site : IClusterReader
         .Answer<ApplyRequest>(_ => new ApplyResponse());
 
     public Task<IReadOnlyList<V1.Object>> ListAsync(CancellationToken cancellation) =>
-        Task.FromResult<IReadOnlyList<V1.Object>>(Objects);
+        Task.FromResult<IReadOnlyList<V1.Object>>([.. Objects, .. more]);
 
     public Task<GetStatusResponse> GetStatusAsync(CancellationToken cancellation) => Task.FromResult(Status());
 

@@ -24,6 +24,35 @@ public sealed class DowntimeTests
     }
 
     [Fact]
+    public void Stop_ForTheFailureOfAnotherResource_IsUnplanned()
+    {
+        _night.Status.Resources.Add(new ResourceStatus { Name = "disk", State = RunState.Failed });
+
+        Stops().Pass(3).StartsWeb().Pass(60);
+
+        Assert.Equal((0, 3, 0), Seconds());
+    }
+
+    [Theory]
+    [InlineData(true, DowntimeKind.Planned)]
+    [InlineData(false, DowntimeKind.Unspecified)]
+    public void Member_ThatWasDisabled_IsPlannedDowntimeIfItHasACheck(bool isChecked, DowntimeKind expected)
+    {
+        _night.Status.Resources.Add(
+            new ResourceStatus { Name = "ip", Group = "shop", State = RunState.Started, Since = new() });
+        Web.Group = "shop";
+        Web.Checked = isChecked;
+        _night.Pass(10);
+        Web.Verdict = new() { Availability = Availability.Stopped };
+        _night.Pass(200);
+
+        Web.Verdict = new() { Availability = Availability.Available };
+        _night.StartsWeb().Pass(60);
+
+        Assert.Equal(expected, _night.Downtimes.SingleOrDefault(one => one.Service == "shop")?.Kind ?? default);
+    }
+
+    [Fact]
     public void Address_WithoutALink_CountsAlthoughItRuns()
     {
         _night.Pass(10).Happens("ProblemBegan", Severity.Info, "web", "problem", "MK-NO-LINK")

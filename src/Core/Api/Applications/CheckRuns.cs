@@ -53,15 +53,15 @@ internal static class CheckRuns
     }
 
     /// <summary>
-    /// Whether something that a resource may need is down, so that a restart would not help. An application's start
-    /// can fail without its database, which is rarely declared as its dependency, and that would move it.
+    /// Whether something that a resource may need does not serve, so that a restart would not help. An application's
+    /// start can fail without its database, which is rarely declared as its dependency, and that would move it.
     /// </summary>
     public static bool AwaitsOther(ClusterSnapshot snapshot, GetStatusResponse status, string resource)
     {
         var needed = Reachable.From([resource], snapshot.DependenciesOf);
         return status.Transition is not null || status.Resources.Any(other => other.Name != resource
-            && (needed.Contains(other.Name) || other.Promotable)
-            && other.Verdict.Availability is Availability.Down or Availability.Unknown);
+            && (needed.Contains(other.Name) || other.Promotable || other.Checked)
+            && other.Verdict.Availability is not (Availability.Available or Availability.Degraded));
     }
 
     /// <summary>Whether any resource has a check.</summary>

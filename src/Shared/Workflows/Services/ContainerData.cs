@@ -39,6 +39,18 @@ internal sealed partial record ContainerData(string Resource, string Directory, 
             : throw Mistakes.Invalid("volume", volume, "one whose directory has no blanks or special characters");
     }
 
+    /// <summary>Returns what a group needs to use it. Its failures do not move a volume that others use.</summary>
+    public Object[] ObjectsFor(string group, IEnumerable<Object> all)
+    {
+        var needs = StorageObjects.Needs(group, Resource);
+        if (all.Any(one => one.Colocation?.With == Resource || one.Group?.Members.Contains(Resource) == true))
+        {
+            needs.Single(one => one.Colocation is not null).Colocation.Influence = false;
+        }
+
+        return [.. Objects, .. needs];
+    }
+
     /// <summary>Whether a path can stand in the agents' options and in a script as it is.</summary>
     public static bool IsPlainPath(string path) => PlainPath().IsMatch(path);
 

@@ -41,7 +41,7 @@ internal sealed partial class NewContainer(ContainerRecipe recipe, ContainerData
             new() { Metadata = new() { Name = members[0] }, Resource = address },
             new() { Metadata = new() { Name = members[1] }, Resource = app },
             .. files,
-            .. data is null ? [] : data.Objects.Concat(StorageObjects.Needs(recipe.Name, data.Resource)),
+            .. data?.ObjectsFor(recipe.Name, all) ?? [],
         ];
         NewNames.Require(all, objects);
         return (objects, data is null ? [] : [$"The data of {recipe.Name} is in {data.Directory}."]);

@@ -29,14 +29,19 @@ internal static class Rollback
         var undone = release.Undo(trail, recipe.To);
         var objects = release.Restored();
         return objects.Count > 0
-            ? (objects, [.. undone.Select(NoteOn), .. NotesOnOthers(objects, all, release)])
+            ? (objects, [.. undone.SelectMany(one => NotesOn(one, recipe)), .. NotesOnOthers(objects, all, release)])
             : throw Mistakes.Refused(
                 "name", $"{recipe.Name} has no earlier revision {(recipe.To is null ? "on record" : "at that time")}",
                 "'mkctl diff --since TIME' shows what has changed.");
     }
 
-    private static string NoteOn(AuditRecord change) =>
-        $"This undoes the change that {change.Who} made at {change.Time.ToDateTime():yyyy-MM-dd HH:mm:ss} UTC.";
+    private static IEnumerable<string> NotesOn(AuditRecord undone, RollbackRecipe recipe) =>
+    [
+        $"This undoes the change that {undone.Who} made at {undone.Time.ToDateTime():yyyy-MM-dd HH:mm:ss} UTC.",
+        .. from change in undone.Changes
+           where change is { Old.Group: not null, New.Group: not null } && change.New.Name() == recipe.Name
+           select $"That also changed {change.New.Title()}, whose members and settings stay as they are now.",
+    ];
 
     private static IEnumerable<string> NotesOnOthers(List<Object> restored, IEnumerable<Object> all, Release own) =>
         from needs in FileNeeds.Of(all.Where(o => o.Resource is not null), restored.Where(o => o.File is not null))

@@ -54,8 +54,9 @@ case " $* " in
 *" up "*)
     containers >/dev/null || refuse "Docker does not run on this host"
     mkdir -p "$directory"
+    [ ! -e "$here/environment" ] || [ -e "$directory/.env" ] || ln -sf "$here/environment" "$directory/.env"
     compose up --no-start --no-build --pull never --force-recreate --remove-orphans ||
-        refuse "Compose cannot create the containers: the file is wrong, or this host lacks an image"
+        refuse "Compose cannot create the containers: the file is wrong, or an image is missing; see 'mkctl logs'"
     check_mounts
     inspect '{{.ID}} {{.HostConfig.RestartPolicy.Name}}' | awk '$2 ~ /always|unless-stopped/ { print $1 }' >"$servers"
     # Docker would otherwise start them at a boot, while they run on another host.

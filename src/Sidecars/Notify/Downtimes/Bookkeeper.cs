@@ -31,6 +31,7 @@ internal sealed class Bookkeeper
     private readonly List<Service> _services;
     private readonly Dictionary<string, (Service Service, ResourceStatus Part)> _parts;
     private readonly HashSet<string> _unreachable;
+    private readonly bool _hasFailed;
     private readonly DowntimePage _ended = new();
 
     private Bookkeeper(NotifyState state, GetStatusResponse status)
@@ -39,6 +40,7 @@ internal sealed class Bookkeeper
         _ledger = state.Ledger ??= new Ledger { Observed = status.Time };
         _status = status;
         _unreachable = [.. status.Problems.Where(one => one.Code == NoLink).Select(one => one.About.Name)];
+        _hasFailed = status.Resources.Any(one => one.State == RunState.Failed);
         _services = [.. Service.AllOf(status)];
         _parts = _services.SelectMany(service => service.Parts, (service, part) => (service, part))
             .ToDictionary(one => one.part.Name);
@@ -176,16 +178,27 @@ internal sealed class Bookkeeper
         {
             ("OperationStarted", "stop", false) or ("OperationStarted", "demote", true) =>
                 open is { Kind: not DowntimeKind.Unknown } ? open.Kind
-                : _ledger.Lost is null ? DowntimeKind.Planned
-                : DowntimeKind.Unplanned,
+                : FollowsFailure(part, happened.Time) ? DowntimeKind.Unplanned
+                : DowntimeKind.Planned,
             ("MonitorFailed" or "CheckFailed", _, false) or ("OperationFailed", "start", false)
                 or ("OperationFailed", "promote", true) => DowntimeKind.Unplanned,
             _ => null,
         };
 
-    /// <summary>A part starts that nobody has seen stop, so it went down with a host.</summary>
+    /// <summary>Whether a stop belongs to a recovery, perhaps of another service. In doubt it does.</summary>
+    private bool FollowsFailure(ResourceStatus part, Timestamp stopped) => _ledger.Lost is not null || _hasFailed
+        || _state.Incidents.SelectMany(incident => incident.Facts.Outages)
+            .Any(outage => outage.Resource == part.Name && stopped.Equals(outage.Since));
+
+    /// <summary>A part starts that nobody has seen stop, so it went down with a host, or was disabled.</summary>
     private void BeginUnseen(Service service, ResourceStatus part)
     {
+        if (_ledger.Lost is null && service.MovingParts.Any(
+            one => one != part && one is { State: RunState.Started, Since: { } began } && began < _ledger.Observed))
+        {
+            return;
+        }
+
         var (kind, since, cause) = _ledger.Lost is { } lost
             ? (DowntimeKind.Unplanned, lost, _ledger.Loss)
             : (DowntimeKind.Unknown, _ledger.Observed, "its end was not observed");
@@ -217,7 +230,7 @@ internal sealed class Bookkeeper
         var isLasting = fault.Verdict is not { Transient: true };
         var isNews = account.Open is null
             ? account.CountedUntil.Equals(Now) || (isLasting && Now.Since(account.CountedUntil) >= Lag)
-            : isLasting && Now.Since(account.Open.Since) >= Lag;
+            : (isLasting || _hasFailed) && Now.Since(account.Open.Since) >= Lag;
         if (isNews && account.Open?.Kind != kind)
         {
             var lost = kind == DowntimeKind.Unplanned && account.Open is null ? _ledger.Lost : null;

@@ -6,7 +6,7 @@ namespace Microkernel.Notify.Downtimes;
 
 /// <summary>A group, a database or another resource, which serves while all its parts do. Pure.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Parts">The resources that its clients need: neither scheduled jobs, nor single disabled ones.</param>
+/// <param name="Parts">What its clients need: neither jobs, nor single disabled resources without a check.</param>
 internal sealed record Service(string Name, List<ResourceStatus> Parts)
 {
     /// <summary>Gets the parts that run, or are promoted, on one node. Other clones outlast its loss.</summary>
@@ -17,7 +17,7 @@ internal sealed record Service(string Name, List<ResourceStatus> Parts)
         where !resource.Deleted && resource.HasClients()
         group resource by resource.Database?.Name ?? (resource.Group.Length > 0 ? resource.Group : resource.Name)
         into parts
-        let wanted = parts.Where(part => part.EffectiveAvailability() != Availability.Stopped).ToList()
+        let wanted = parts.Where(part => part.Checked || part.EffectiveAvailability() != Availability.Stopped).ToList()
         select new Service(parts.Key, wanted.Count > 0 ? wanted : [.. parts]);
 
     /// <summary>Returns the part that keeps it from serving, the worst first; null if it serves.</summary>
