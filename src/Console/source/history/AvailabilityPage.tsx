@@ -64,16 +64,18 @@ export function AvailabilityPage({ month }: { month: string }) {
       <PageHeading title="Availability">
         The percentage counts planned and unplanned downtime, and leaves out the time of which nothing is known.
       </PageHeading>
-      <label>
-        Month{" "}
-        <select value={keyOf(first)} onChange={({ currentTarget }) => go("availability", currentTarget.value)}>
-          {months.map((one) => (
-            <option key={keyOf(one)} value={keyOf(one)}>
-              {one.toLocaleDateString(undefined, { year: "numeric", month: "long" })}
-            </option>
-          ))}
-        </select>
-      </label>
+      <div class="filter">
+        <label>
+          Month{" "}
+          <select value={keyOf(first)} onChange={({ currentTarget }) => go("availability", currentTarget.value)}>
+            {months.map((one) => (
+              <option key={keyOf(one)} value={keyOf(one)}>
+                {one.toLocaleDateString(undefined, { year: "numeric", month: "long" })}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
       <Answered answer={answer}>
         {({ services }) => (
           <>

@@ -78,7 +78,7 @@ export function restartFromPart({ members }: Whole): Action[] {
 
 /** Has one resource read its configuration, or restarts it while those that depend on it keep running. */
 export function reloadOffers({ kind, name, members }: Whole): Action[] {
-  if (kind !== "resource" || !members.some(({ nodes, database }) => nodes.length > 0 && !database)) return [];
+  if (kind !== "resource" || !members.some(({ nodes, database, promotable }) => nodes.length > 0 && !database && !promotable)) return [];
   const offer = (label: string, text: string, restart: boolean): Action => ({
     label,
     needs: OperationService.method.reload,

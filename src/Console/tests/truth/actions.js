@@ -98,7 +98,7 @@ test("a restart names what depends on it, and is not offered when the cluster wo
     const dialog = page.getByRole("dialog");
     const ask = async () => {
       await page.getByRole("button", { name: "Actions for db" }).click();
-      await page.getByRole("menuitem", { name: "Restart" }).click();
+      await page.getByRole("menuitem", { name: /^Restart( …)?$/ }).click();
       await dialog.getByRole("listitem").first().waitFor();
     };
     await go(page, "#/resources");

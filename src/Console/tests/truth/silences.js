@@ -10,7 +10,7 @@ const clock = { code: "MK-CLOCK", severity: Severity.WARNING, about: { kind: "No
 
 function withProblem(problem) {
   const world = office();
-  world.status.problems = [problem];
+  world.status.status.problems = [problem];
   return world;
 }
 
