@@ -15,7 +15,8 @@ internal static class SourceNames
     public static IEnumerable<string> Codes() =>
     [
         .. Find("Core", @"""(MK-[A-Z-]+)"""),
-        .. Find("Core", @"""([A-Z]\w+)"",\s+(?:V1\.)?Severity\.\w+").Select(code => $"event {code}"),
+        .. Find("Core", @"""([A-Z]\w+)"",\s+(?:[\w.]+ \? )?(?:V1\.)?Severity\.\w+")
+            .Select(code => $"event {code}"),
     ];
 
     /// <summary>
