@@ -170,7 +170,7 @@ public sealed class ApplicationTests : LabTest
             "(?s)MK-RESOURCE-DOWN app: acknowledged.*CRITICAL MK-RESOURCE-DOWN +Resource/app \\(acknowledged\\)",
             await host.ShellAsync("mkctl acknowledge shop; mkctl status || :", Cancellation));
         Assert.Equal(
-            "202\n", await host.ShellAsync("mkctl rollback shop --wait >&2; cat /etc/shop-release", Cancellation));
+            "202", await host.ShellAsync("mkctl rollback shop --wait >&2; cat /etc/shop-release", Cancellation));
     }
 
     private static async Task BreakWhileItRunsAsync(TestCluster<ServiceStack> cluster, SystemdHost host)
