@@ -147,9 +147,9 @@ public sealed partial class NotificationTests : ClusterTest
         var test = await mkctl.MkctlAsync("notify", "test", "chat");
         Assert.Equal(1, test.ExitCode);
         TestContext.Current.TestOutputHelper?.WriteLine(test.Output + test.Error);
-        (await mkctl.MkctlAsync("maintenance", "on")).EnsureSuccess();
+        (await mkctl.MkctlAsync("set", "cluster", "fencingEnabled=false")).EnsureSuccess();
         // The first mail: promotions and a standby are planned work.
-        Assert.Contains("in maintenance", await receivers.MailAsync(1), StringComparison.Ordinal);
+        Assert.Contains("Fencing is disabled", await receivers.MailAsync(1), StringComparison.Ordinal);
         Assert.Matches("Alert chat is not delivered.*answered 500", await receivers.MailAsync(2));
 
         async Task<string> PromotedAsync(string not)
