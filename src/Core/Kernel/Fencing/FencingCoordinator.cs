@@ -119,6 +119,7 @@ internal sealed class FencingCoordinator(
         record.Requested = snapshot.FenceRequests.ContainsKey(node);
         var isBooting = PowerOnPolicy.MayBeBooting(snapshot, node) && !record.Requested && !request.IsOfPerson
             && await inquiry.IsOnAsync(snapshot, node, ct);
+        var followsOwnRequest = late.HasOwnFor(node);
         var shots = new List<FenceShot>();
         var isOver = false;
         Func<bool>? isWanted = request.IsWanted is null ? null : () => !isOver && request.IsWanted();
@@ -134,7 +135,8 @@ internal sealed class FencingCoordinator(
             record.Took = Waits.Longest(time.GetElapsedTime(began), switching ?? TimeSpan.Zero).ToDuration();
             record.VerifiedOff = level is not null;
             record.Shots.Add(power.IsCompleted ? shots : []);
-            record.FoundOff = switching is null && record.Shots is [{ FoundOff: true }, ..];
+            var wasOn = switching is not null || followsOwnRequest;
+            record.FoundOff = !wasOn && record.Shots is [{ FoundOff: true }, ..];
             if (level is null)
             {
                 NoteLateRequest(request);
@@ -160,7 +162,7 @@ internal sealed class FencingCoordinator(
             }
 
             await recorder.RecordProofAsync(request, level, record.Took, hasOutlasted ? null : switching, ct);
-            if (PowerOnPolicy.IsDue(snapshot, request, level.FencingLevel, isBooting, wasOn: switching is not null))
+            if (PowerOnPolicy.IsDue(snapshot, request, level.FencingLevel, isBooting, wasOn))
             {
                 await levels.GivePowerAsync(snapshot, node, level, request.Authority, record.Shots, ct);
                 await recorder.RecordPowerOnAsync(record, level, ct);

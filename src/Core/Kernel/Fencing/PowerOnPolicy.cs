@@ -12,7 +12,7 @@ internal static class PowerOnPolicy
     /// <param name="request">The fencing.</param>
     /// <param name="level">The level that has verified the host off.</param>
     /// <param name="isBooting">Whether it was on, and <see cref="MayBeBooting"/>.</param>
-    /// <param name="wasOn">Whether it was this fencing that switched it off.</param>
+    /// <param name="wasOn">Whether this fencing has switched it off, or a withdrawn one may have.</param>
     public static bool IsDue(
         ClusterSnapshot snapshot, FencingRequest request, FencingLevelSpec level, bool isBooting, bool wasOn)
     {

@@ -41,6 +41,26 @@ internal static class WaysBack
     }
 
     [Scenario(2)]
+    public static void Request_LandsAfterItsWithdrawal_ItsHostIsPoweredOnAgain(Script script)
+    {
+        var (boards, serving, idle) = Boards.Install(script);
+        script.Change(Kind.FencingLevel, idle.Name, found => found.FencingLevel.PowerOnAfterFailure = true);
+        boards.ActsAfterMs[idle] = 12_000;
+        boards.Unplugged.Add(idle);
+        script.Isolate(idle);
+        script.Within(60, () => boards.LastAcceptedMs > 0);
+        boards.Unplugged.Clear();
+        script.Heal();
+        script.Within(10, () => Reports(serving, "MK-FENCE-WITHDRAWN"));
+
+        script.Within(30, () => !idle.HasPower);
+
+        script.Within(90, () => idle.HasPower);
+        var history = script.Ask(serving, core => core.Get<FencingHistory>().ReadAsync(core.Process.Ended));
+        Expect(history.All(fencing => !fencing.FoundOff));
+    }
+
+    [Scenario(2)]
     public static void Request_MayStillLand_TheOtherHostIsNotFencedMeanwhile(Script script)
     {
         var (boards, serving, idle) = Boards.Install(script);
