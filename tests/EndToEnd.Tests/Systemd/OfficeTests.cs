@@ -121,6 +121,8 @@ public sealed class OfficeTests : LabTest
             """,
             Cancellation);
         await DeployBadReleasesAsync(second, cluster.Hosts);
+        await StopWithoutDockerAsync(second, cluster.Hosts);
+        Assert.Empty(second.BootEnds);
     }
 
     private static async Task DrillWithoutImagesAsync(SystemdHost standby)
@@ -159,7 +161,24 @@ public sealed class OfficeTests : LabTest
         }
 
         await desk.ShellAsync("mkctl rollback wiki; mkctl enable wiki --wait", Cancellation);
-        await Task.WhenAll(hosts.Select(host => host.ShellAsync("systemctl stop docker.socket docker", Cancellation)));
+    }
+
+    private static async Task StopWithoutDockerAsync(SystemdHost desk, IEnumerable<SystemdHost> hosts)
+    {
+        const string Servers = "pgrep -cf '^/busybox httpd .* -p (8081|9)$' || :";
+        await Task.WhenAll(hosts.Select(host => host.ShellAsync(
+            """
+            mkdir -p /run/systemd/system/docker.service.d
+            printf '[Service]\nRestart=no\n' >/run/systemd/system/docker.service.d/once.conf
+            systemctl daemon-reload; systemctl mask --runtime docker.service
+            systemctl kill --kill-whom=main --signal=KILL docker; systemctl stop docker.socket
+            """,
+            Cancellation)));
+
         await desk.ShellAsync("mkctl disable tickets --wait", Cancellation);
+
+        Assert.All(
+            await Task.WhenAll(hosts.Select(host => host.ShellAsync(Servers, Cancellation))),
+            count => Assert.Equal("0", count.Trim()));
     }
 }

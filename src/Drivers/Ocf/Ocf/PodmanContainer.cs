@@ -33,8 +33,11 @@ internal static class PodmanContainer
         };
     }
 
+    /// <summary>Where podman cannot tell, the container's monitor process does.</summary>
     private static async Task<bool> RunsAsync(string name, CancellationToken ct) => Podman.Problem is null
         && await Podman.TryRunAsync(ct, "container", "inspect", "--format", "{{.State.Pid}}", "--", name)
             is { ExitCode: 0 } found
-        && found.StandardOutput.Trim() != "0";
+            ? found.StandardOutput.Trim() != "0"
+            : HostProcess.All().Exists(
+                one => one.Name == "conmon" && one.ReadArguments().AsSpan().IndexOf(["-n", name]) >= 0);
 }

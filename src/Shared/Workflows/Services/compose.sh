@@ -5,6 +5,7 @@ project=@PROJECT@
 directory='@DIRECTORY@'
 here=$(dirname "$0")
 servers=/run/$project.servers
+created=/run/$project.containers
 
 compose() {
     [ ! -e "$here/environment" ] || set -- --env-file "$here/environment" "$@"
@@ -24,9 +25,17 @@ refuse() {
     exit 1
 }
 
-# No container runs without its shim.
 docker_is_gone() {
-    ! grep -qsx -e dockerd -e containerd-shim /proc/[0-9]*/comm
+    ! grep -qsx dockerd /proc/[0-9]*/comm
+}
+
+# Containers can outlive Docker. Their control groups are named after them.
+processes() {
+    grep -ls --fixed-strings --file "$created" /proc/[0-9]*/cgroup | cut -d/ -f3
+}
+
+all_is_gone() {
+    docker_is_gone && [ -z "$(processes)" ]
 }
 
 # Whether a directory is, or would be made, on a disk that this host mounts at its boot.
@@ -57,6 +66,7 @@ case " $* " in
     [ ! -e "$here/environment" ] || [ -e "$directory/.env" ] || ln -sf "$here/environment" "$directory/.env"
     compose up --no-start --no-build --pull never --force-recreate --remove-orphans ||
         refuse "Compose cannot create the containers: the file is wrong, or an image is missing; see 'mkctl logs'"
+    containers >"$created"
     check_mounts
     inspect '{{.ID}} {{.HostConfig.RestartPolicy.Name}}' | awk '$2 ~ /always|unless-stopped/ { print $1 }' >"$servers"
     # Docker would otherwise start them at a boot, while they run on another host.
@@ -65,7 +75,7 @@ case " $* " in
     ;;
 *" ps "*)
     until containers >/dev/null && states=$(inspect '{{.ID}} {{.State.Running}} {{.State.ExitCode}}'); do
-        if docker_is_gone; then exit 0; fi
+        if all_is_gone; then exit 0; fi
         sleep 1
     done
     # A container may end with 0, unless Docker was told to restart it then.
@@ -77,11 +87,16 @@ case " $* " in
     # A stop that runs out of time gets the host fenced, so the containers are killed before that.
     patience=$((${OCF_RESKEY_CRM_meta_timeout:-300000} * 3 / 4000))
     timeout "$patience" docker compose --project-name "$project" down --remove-orphans || :
-    until { found=$(containers) && [ -z "$found" ]; } || docker_is_gone; do
+    if docker_is_gone; then
+        processes | xargs --no-run-if-empty kill || :
+        for _ in $(seq $((patience / 8))); do all_is_gone || sleep 1; done
+    fi
+    until { found=$(containers) && [ -z "$found" ]; } || all_is_gone; do
+        processes | xargs --no-run-if-empty kill -KILL || :
         echo "$found" | xargs --no-run-if-empty docker rm --force || :
         sleep 1
     done
-    rm -f "$servers"
+    rm -f "$servers" "$created"
     ;;
 *)
     exec docker compose "$@"
