@@ -33,6 +33,17 @@ public sealed class DowntimeTests
         Assert.Equal((0, 3, 0), Seconds());
     }
 
+    [Fact]
+    public void Stop_LongAfterTheFailureOfAnotherResource_IsPlanned()
+    {
+        _night.Status.Resources.Add(new ResourceStatus { Name = "disk", State = RunState.Failed, Since = _began });
+        _night.Pass(3600);
+
+        Stops().Pass(3).StartsWeb().Pass(60);
+
+        Assert.Equal((3, 0, 0), Seconds());
+    }
+
     [Theory]
     [InlineData(true, DowntimeKind.Planned)]
     [InlineData(false, DowntimeKind.Unspecified)]

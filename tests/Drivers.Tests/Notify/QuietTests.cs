@@ -25,6 +25,16 @@ public sealed class QuietTests
     }
 
     [Fact]
+    public void Standby_DoesNotExplainACopyThatFailsLater()
+    {
+        _night.Status.Nodes[0].Standby = true;
+
+        _night.Pass(600).Has("MK-DRBD-DISCONNECTED", Severity.Warning, "web").Pass(30);
+
+        Assert.Single(Sent);
+    }
+
+    [Fact]
     public void Maintenance_ThatIsForgotten_IsReportedAfterAnHour()
     {
         _night.Status.Maintenance = true;

@@ -22,6 +22,9 @@ internal sealed class Bookkeeper
     /// <summary>The status and the events about one change may be so far apart.</summary>
     private static readonly TimeSpan Lag = TimeSpan.FromSeconds(5);
 
+    /// <summary>A failure that has stood for so long causes no further stops.</summary>
+    private static readonly TimeSpan RecoveryMax = TimeSpan.FromMinutes(10);
+
     /// <summary>A deleted service is remembered for as long as its downtimes are promised.</summary>
     private static readonly TimeSpan Retention = TimeSpan.FromDays(13 * 31);
 
@@ -40,7 +43,8 @@ internal sealed class Bookkeeper
         _ledger = state.Ledger ??= new Ledger { Observed = status.Time };
         _status = status;
         _unreachable = [.. status.Problems.Where(one => one.Code == NoLink).Select(one => one.About.Name)];
-        _hasFailed = status.Resources.Any(one => one.State == RunState.Failed);
+        _hasFailed = status.Resources.Any(
+            one => one.State == RunState.Failed && (one.Since is null || Now.Since(one.Since) < RecoveryMax));
         _services = [.. Service.AllOf(status)];
         _parts = _services.SelectMany(service => service.Parts, (service, part) => (service, part))
             .ToDictionary(one => one.part.Name);

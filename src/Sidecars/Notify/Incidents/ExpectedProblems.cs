@@ -32,8 +32,8 @@ internal static class ExpectedProblems
             var since = earlier is null || earlier.Equals(NotYet) ? status.Time : earlier;
             var followsLoss = (hasLoss || earlier is not null) && topic.All(IsLackOfReserve);
             // An operator has taken that host out of service, and knows that it is no reserve.
-            var isPlanned = topic.All(
-                one => work.Explains(one) || (IsLackOfReserve(one) && one.CausedBy?.Code == "MK-NODE-LEFT"));
+            var isPlanned = topic.All(one => work.Explains(one, wasExpected: earlier is not null)
+                || (IsLackOfReserve(one) && one.CausedBy?.Code == "MK-NODE-LEFT"));
             if (known.Contains(topic.Key) || status.Time.Since(since) >= Patience
                 || !(followsLoss || isPlanned || topic.All(one => one.Transient || work.MayHaveLeft(one))))
             {

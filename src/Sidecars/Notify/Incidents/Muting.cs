@@ -10,7 +10,7 @@ namespace Microkernel.Notify.Incidents;
 /// <param name="problems">Its problems by topic.</param>
 internal sealed class Muting(GetStatusResponse status, ILookup<string, Problem> problems)
 {
-    /// <summary>Removes the silences whose time is over, and the acknowledgements whose problem has gone.</summary>
+    /// <summary>Removes the expired silences, and the acknowledgements whose problem has gone.</summary>
     public static void Prune(NotifyState state, GetStatusResponse status)
     {
         foreach (var ended in state.Silences.Where(one => one.Until is null

@@ -12,14 +12,15 @@ internal sealed class PlannedWork(NotifyState state, GetStatusResponse status)
     /// <summary>For so long afterwards, replicas catch up and the drill looks again.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromMinutes(1);
 
-    private readonly bool _takesHosts = status.Pending.Any(one => one is { Kind: PendingKind.Job, Undo: not "" })
-        || status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT")
+    private readonly bool _hasJob = status.Pending.Any(one => one is { Kind: PendingKind.Job, Undo: not "" });
+
+    private readonly bool _hasEmptiedHost = status.Problems.Any(problem => problem.Code == "MK-NODE-LEFT")
         || (status.Nodes.Any(node => node.Standby) && status.Problems.All(one => one.Code != "MK-NODE-QUARANTINED"));
 
     private readonly bool _isInMaintenance = status.Maintenance || status.Nodes.Any(node => node.Maintenance)
         || status.Resources.Any(one => one is { Managed: false, Verdict.Availability: Availability.Unknown });
 
-    private bool IsUnderWay => _takesHosts || _isInMaintenance;
+    private bool IsUnderWay => _hasJob || _hasEmptiedHost || _isInMaintenance;
 
     /// <summary>Notes a stop that no incident explains, as in a move.</summary>
     public static void Take(NotifyState state, Event happened)
@@ -46,13 +47,17 @@ internal sealed class PlannedWork(NotifyState state, GetStatusResponse status)
         state.WorkBegan = IsUnderWay ? state.WorkBegan ?? status.Time : null;
     }
 
-    public bool Explains(Problem problem) => problem.Severity == Severity.Warning && state.WorkBegan is { } began
-        && status.Time.Since(began) < LengthMax
-        && (Topics.IsForecast(problem.Code) || (_takesHosts && IsLackOfCopy(problem))
+    public bool Explains(Problem problem, bool wasExpected) => problem.Severity == Severity.Warning
+        && state.WorkBegan is { } began && status.Time.Since(began) < LengthMax
+        && (Topics.IsForecast(problem.Code) || (IsLackOfCopy(problem) && (_hasJob || MayHaveTakenCopy(wasExpected)))
             || (_isInMaintenance && problem.Code is "MK-MAINTENANCE" or "MK-RESOURCE-UNKNOWN"));
 
     public bool MayHaveLeft(Problem problem) => problem.Severity == Severity.Warning && state.WorkEnded is not null
         && (Topics.IsForecast(problem.Code) || IsLackOfCopy(problem));
+
+    /// <summary>A copy that goes long after the host was emptied has failed on another host.</summary>
+    private bool MayHaveTakenCopy(bool wasExpected) => _hasEmptiedHost && (wasExpected || status.Transition is not null
+        || state.WorkEnded is not null || status.Time.Since(state.WorkBegan) < Aftermath);
 
     private static bool IsLackOfCopy(Problem problem) =>
         problem.Code is "MK-RESOURCE-DEGRADED" or "MK-DRBD-DISCONNECTED";
