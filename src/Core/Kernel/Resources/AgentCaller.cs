@@ -143,6 +143,11 @@ internal sealed class AgentCaller(
         }
 
         request.Meta["is-managed"] = snapshot.IsManagedOn(definition.Name, self.Node) ? "true" : "false";
+        if (snapshot.DeclarationOf(definition.Name)?.Metadata.Created is { } created)
+        {
+            request.Meta["created"] = $"{created.Seconds}";
+        }
+
         if (snapshot.History.Id.Length > 0)
         {
             request.Meta["history"] = snapshot.History.Id;

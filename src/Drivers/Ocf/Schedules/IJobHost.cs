@@ -14,8 +14,8 @@ internal interface IJobHost
 
     Task LaunchAsync(string job, string run, JobSettings settings, CancellationToken ct);
 
-    /// <summary>Ends a run if it has not ended, and forgets it.</summary>
-    Task RemoveAsync(string job, string? unit, CancellationToken ct);
+    /// <summary>Ends a run if it has not ended, and forgets it. What outlasts the patience is killed.</summary>
+    Task RemoveAsync(string job, string? unit, TimeSpan patience, CancellationToken ct);
 
     /// <summary>Changes the job's record atomically, and returns the result. It waits for a quorum.</summary>
     Task<string> ChangeRecordAsync(string job, Func<string, string> change, CancellationToken ct);

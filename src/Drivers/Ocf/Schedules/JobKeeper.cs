@@ -19,16 +19,19 @@ internal sealed class JobKeeper(ResourceOperation operation, IJobHost host, Reso
     private readonly JobSettings _settings = JobSettings.Read(operation.Parameters, operation.Node);
     private string _stored = "";
 
+    /// <summary>Two units may have to end, and a stop that runs out of time gets the host fenced.</summary>
+    private TimeSpan StopPatience => operation.Timeout / 3;
+
     /// <summary>Records how the last run has ended, and begins the next if it is due or wanted.</summary>
     /// <exception cref="OperationCanceledException">The store does not answer.</exception>
     public async Task<JobRecord> AdvanceAsync(bool runsNow, CancellationToken ct)
     {
         var now = time.GetUtcNow();
         var record = await SettleAsync(ct);
-        var history = operation.Meta.GetValueOrDefault("history", "");
+        var history = operation.Meta.GetValueOrDefault("history") + operation.Meta.GetValueOrDefault("created");
         if (record is null || record.Calendar != _settings.Calendar || record.History != history)
         {
-            // Its earlier dates may have had their runs, by the other calendar or after the backup.
+            // Its earlier dates may have had their runs, or belong to a deleted job of the same name.
             var next = await host.NextDateAsync(_settings.Calendar, host.Zone, now, ct);
             var isRestored = record?.History != history;
             record = new(_settings.Calendar, host.Zone, history, next) { Last = isRestored ? null : record!.Last };
@@ -43,7 +46,7 @@ internal sealed class JobKeeper(ResourceOperation operation, IJobHost host, Reso
 
         if (record.Last is { Outcome: JobOutcome.Running } run && unlaunched.Find(_job) == run.Id)
         {
-            await host.RemoveAsync(_job, unit: null, ct);
+            await host.RemoveAsync(_job, unit: null, StopPatience, ct);
             unlaunched.Remove(_job);
             await host.LaunchAsync(_job, run.Id, _settings, ct);
         }
@@ -58,7 +61,7 @@ internal sealed class JobKeeper(ResourceOperation operation, IJobHost host, Reso
         var unit = await host.ReadUnitAsync(_job, ct);
         if (unit.Outcome == JobOutcome.Running)
         {
-            await host.RemoveAsync(_job, _settings.Unit, ct);
+            await host.RemoveAsync(_job, _settings.Unit, StopPatience, ct);
         }
         else if (unit.Run is not null)
         {
@@ -74,7 +77,7 @@ internal sealed class JobKeeper(ResourceOperation operation, IJobHost host, Reso
         var record = JobRecord.Parse(_stored);
         if (unit.Run is not null && unit.Outcome != JobOutcome.Running)
         {
-            await host.RemoveAsync(_job, unit: null, ct);
+            await host.RemoveAsync(_job, unit: null, StopPatience, ct);
         }
 
         return record;

@@ -6,7 +6,9 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>What the store has of a scheduled job, as JSON. Pure.</summary>
 /// <param name="Calendar">The calendar that <paramref name="Next"/> was read from.</param>
 /// <param name="Zone">The time zone in which all hosts read it, so that they agree on its dates.</param>
-/// <param name="History">The store's history. The record of another one may lack runs that have happened.</param>
+/// <param name="History">
+/// The store's history and the job's creation. Any other record may lack runs that have happened, or is another job's.
+/// </param>
 /// <param name="Next">The first date for which no run has begun; null if there will be none.</param>
 internal sealed record JobRecord(string Calendar, string Zone, string History, DateTimeOffset? Next)
 {

@@ -7,9 +7,6 @@ namespace Microkernel.Drivers.Ocf;
 /// <summary>Runs scheduled jobs as transient units, which outlive the driver and keep their results.</summary>
 internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : IJobHost
 {
-    /// <summary>A run is then killed, because a stop that runs out of time gets the host fenced.</summary>
-    public static readonly TimeSpan StopPatience = TimeSpan.FromMinutes(1);
-
     private const string RunPrefix = "Run ";
 
     private static readonly HostTool Env = new("env", "coreutils", TimeSpan.FromSeconds(10));
@@ -75,14 +72,14 @@ internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : 
             ]);
     }
 
-    public async Task RemoveAsync(string job, string? unit, CancellationToken ct)
+    public async Task RemoveAsync(string job, string? unit, TimeSpan patience, CancellationToken ct)
     {
         string[] own = unit is null ? [] : [Path.HasExtension(unit) ? unit : unit + UnitFiles.Service];
         foreach (var name in own.Prepend(NameOf(job)))
         {
             if (!(await bus.ReadAsync(name, ct)).IsAtRest)
             {
-                await StopAsync(name, ct);
+                await StopAsync(name, patience, ct);
             }
         }
 
@@ -93,12 +90,12 @@ internal sealed partial class JobUnit(SystemdBus bus, IDriverSession session) : 
     public Task<string> ChangeRecordAsync(string job, Func<string, string> change, CancellationToken ct) =>
         new StoredText(session, $"ocf/jobs/{job}").ChangeAsync(change, ct);
 
-    private async Task StopAsync(string unit, CancellationToken ct)
+    private async Task StopAsync(string unit, TimeSpan patience, CancellationToken ct)
     {
         var stop = bus.RunJobAsync("StopUnit", unit, ct);
         try
         {
-            await stop.WaitAsync(StopPatience, ct);
+            await stop.WaitAsync(patience, ct);
         }
         catch (TimeoutException)
         {

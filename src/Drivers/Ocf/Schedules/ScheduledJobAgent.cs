@@ -41,7 +41,7 @@ internal sealed class ScheduledJobAgent(IJobHost host, string folder, TimeProvid
         Actions =
         {
             Actions(intervalSeconds: 10).Where(action => action.Name != "stop"),
-            new AgentAction { Name = "stop", Timeout = (JobUnit.StopPatience * 3).ToDuration() },
+            new AgentAction { Name = "stop", Timeout = TimeSpan.FromMinutes(3).ToDuration() },
         },
         Commands = { new AgentCommand { Name = "run", Summary = "Run it now", Warning = "This is an extra run." } },
     });

@@ -25,6 +25,8 @@ internal sealed class JobSite : IDisposable
 
     public string History { get; set; } = "";
 
+    public string Created { get; set; } = "1";
+
     /// <summary>Says of each call of the store whether it is made, and whether it is answered.</summary>
     public Func<(bool IsMade, bool IsAnswered)> Store { get; set; } = () => (true, true);
 
@@ -79,6 +81,7 @@ internal sealed class JobSite : IDisposable
                         ["interval"] = interval,
                         ["is-managed"] = "true",
                         ["history"] = site.History,
+                        ["created"] = site.Created,
                     },
                 },
                 TestContext.Current.CancellationToken);
@@ -102,7 +105,7 @@ internal sealed class JobSite : IDisposable
             return Task.CompletedTask;
         }
 
-        public Task RemoveAsync(string job, string? unit, CancellationToken ct)
+        public Task RemoveAsync(string job, string? unit, TimeSpan patience, CancellationToken ct)
         {
             _unit = new(Run: null);
             return Task.CompletedTask;

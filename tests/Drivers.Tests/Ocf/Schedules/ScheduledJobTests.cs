@@ -119,6 +119,20 @@ public sealed class ScheduledJobTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Job_CreatedUnderTheNameOfADeletedOne_InheritsNeitherItsFailureNorItsDates()
+    {
+        await ReachDateAsync();
+        _site.A.EndRun(JobOutcome.Failed);
+        await _site.A.ActAsync(ResourceAction.Stop);
+        _site.Pass(24 * 30 + 10);
+
+        _site.Created = "2";
+        await _site.B.StartAsync();
+
+        Assert.Equal(("a", ""), (Runs, _site.B.Problem));
+    }
+
+    [Fact]
     public async Task Calendar_MovedToAnHourThatHasPassed_WaitsForTheNextDay()
     {
         await ReachDateAsync();
