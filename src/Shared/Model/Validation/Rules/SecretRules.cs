@@ -16,7 +16,9 @@ internal static class SecretRules
             if (value.Length == 0)
             {
                 // An object that was read leaves its values out; applied as it is, it would empty the secret.
-                problems.Add(o, path, null, "The value is empty", "the value, which no answer ever shows");
+                problems.Add(
+                    o, path, null, "The value is empty",
+                    "the value. An export has none, so fill it in, or create this Secret before you apply the export");
             }
             else if (StoredSecret.ClearBytes(value) > Limits.SecretBytes)
             {
