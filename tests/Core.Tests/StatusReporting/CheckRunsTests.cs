@@ -7,7 +7,7 @@ namespace Microkernel.Core.Tests.StatusReporting;
 public sealed class CheckRunsTests
 {
     [Theory]
-    [InlineData(true, Availability.Stopped, true)]
+    [InlineData(true, Availability.Stopped, false)]
     [InlineData(true, Availability.Down, true)]
     [InlineData(true, Availability.Available, false)]
     [InlineData(false, Availability.Down, false)]

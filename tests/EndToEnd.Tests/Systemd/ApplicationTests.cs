@@ -27,6 +27,7 @@ public sealed class ApplicationTests : LabTest
           text: |
             import http.server, os
             release = int(open("/etc/shop-release").read())
+            assert not os.path.exists("/run/no-database")
             class Shop(http.server.BaseHTTPRequestHandler):
                 def do_GET(self):
                     self.send_response(500 if os.path.exists("/run/shop-broken") else release)
@@ -69,6 +70,28 @@ public sealed class ApplicationTests : LabTest
         await DeployOneThatCrashesAsync(host);
 
         Assert.Empty(cluster.Hosts.SelectMany(one => one.BootEnds));
+    }
+
+    [Fact]
+    public async Task Application_ThatCrashesWithoutAServerOutside_StaysOnItsHostAndReturnsWithThatServer()
+    {
+        await using var cluster = await TestCluster.StartAsync(new UnitStack());
+        var host = await DeclareAsync(cluster);
+
+        await host.ShellAsync(
+            """
+            touch /run/shop-broken /run/no-database
+            until [ "$(journalctl -u shop | grep -c AssertionError)" -ge 7 ]; do sleep 1; done
+            rm /run/shop-broken /run/no-database
+            """,
+            Cancellation);
+
+        await cluster.WaitForAsync(
+            host.Name,
+            status => status.Resources.Any(one => one is { Name: "app", Verdict.Availability: Availability.Available }),
+            "its return");
+        Assert.Equal("0", await ProcessOfAsync(cluster.Beside(host), "shop"));
+        Assert.NotEqual("0", await ProcessOfAsync(host, "proxy"));
     }
 
     [Fact]

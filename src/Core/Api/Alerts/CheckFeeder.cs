@@ -138,7 +138,7 @@ internal sealed class CheckFeeder(
             if (mayHelp && _reports.GetValueOrDefault(instance) is { Status.State: CheckState.Failing } now
                 && now.Run == run)
             {
-                await reloader.RestartAsync(instance, "its check fails");
+                await reloader.RestartAsync(instance, "its check fails", isOfCheck: true);
                 _restarted[instance] = run;
             }
         }

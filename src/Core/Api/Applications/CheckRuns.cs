@@ -54,14 +54,15 @@ internal static class CheckRuns
 
     /// <summary>
     /// Whether something that a resource may need does not serve, so that a restart would not help. An application's
-    /// start can fail without its database, which is rarely declared as its dependency, and that would move it.
+    /// database is rarely declared as its dependency. What is disabled may stay so for good.
     /// </summary>
     public static bool AwaitsOther(ClusterSnapshot snapshot, GetStatusResponse status, string resource)
     {
         var needed = Reachable.From([resource], snapshot.DependenciesOf);
         return status.Transition is not null || status.Resources.Any(other => other.Name != resource
             && (needed.Contains(other.Name) || other.Promotable || other.Checked)
-            && other.Verdict.Availability is not (Availability.Available or Availability.Degraded));
+            && other.Verdict.Availability
+                is not (Availability.Available or Availability.Degraded or Availability.Stopped));
     }
 
     /// <summary>Whether any resource has a check.</summary>

@@ -72,6 +72,7 @@ internal static class FailureCounts
         record.FencedForStop = null;
         record.FailedStartRevision = 0;
         record.ShortRuns = 0;
+        record.EndedByCheck = false;
         record.FailedAsPrimary = null;
     }
 

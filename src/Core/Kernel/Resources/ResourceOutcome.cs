@@ -163,6 +163,7 @@ internal static class ResourceOutcome
             next.NeedsStop = false;
             next.NeverRan = false;
             next.ShortRuns = 0;
+            next.EndedByCheck = false;
             next.FailedAsPrimary = null;
             next.RanRevision = record.State == RecordedState.Started ? record.LookedRevision : record.RanRevision;
             next.Kept = KeptClaim.Unspecified;

@@ -62,6 +62,7 @@ internal sealed partial class ResourceWorker
 
         var now = ActionContext.Of(stop.Began, tracker.Current, instance, self, time);
         var stopped = ResourceOutcome.Apply(Record, stop.Definition, Order.Stop, response, now).Record;
+        stopped.EndedByCheck = order.IsOfCheck;
         if (!order.MayStart())
         {
             Write(stopped, ClaimEvent.Stopped);
@@ -136,4 +137,8 @@ internal sealed partial class ResourceWorker
 /// <param name="Term">The leader's term.</param>
 /// <param name="Admit">Throws if it may not be done with the record as it is in the worker's turn.</param>
 /// <param name="MayStart">Whether the instance may still be started after its stop.</param>
-internal sealed record ReloadOrder(string Reason, ulong Term, Action<ResourceRecord?> Admit, Func<bool> MayStart);
+internal sealed record ReloadOrder(string Reason, ulong Term, Action<ResourceRecord?> Admit, Func<bool> MayStart)
+{
+    /// <summary>Gets whether a failing check asks for it, which must never move the instance.</summary>
+    public bool IsOfCheck { get; init; }
+}

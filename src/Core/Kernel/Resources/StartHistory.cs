@@ -28,6 +28,7 @@ internal static class StartHistory
         {
             next.RanRevision = context.Revision;
             next.ShortRuns = 0;
+            next.EndedByCheck = false;
         }
     }
 
@@ -46,6 +47,12 @@ internal static class StartHistory
         && snapshot.Find(Kind.Cluster, Defaults.ClusterName) is not { Cluster.StartFailureIsFatal: true }
         && snapshot.DeclarationOf(at.Resource)?.Resource is { MigrationThreshold: 0 } spec
         && spec.Operations.All(one => one.OnFail == V1.OnFail.Unspecified || one.Operation == V1.Operation.Stop);
+
+    /// <summary>Whether its last run in the cluster was here, and was ended because its check failed.</summary>
+    public static bool FollowsCheck(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record) =>
+        record.EndedByCheck && !snapshot.Members.Keys.Where(node => node != at.Node)
+            .Select(node => snapshot.Resources.GetValueOrDefault(at with { Node = node }))
+            .Any(other => other?.State == RecordedState.Started || other?.RanRevision > record.RanRevision);
 
     public static SinceFailedStart? Since(ClusterSnapshot snapshot, ResourceOnNode at, ResourceRecord record)
     {

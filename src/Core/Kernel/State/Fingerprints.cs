@@ -23,16 +23,15 @@ internal static class Fingerprints
         file, static found => Convert.ToHexStringLower(SHA256.HashData(ContentOf(found.File)), 0, 16));
 
     /// <summary>Unlike its digest, the version of a File also changes with its Secret.</summary>
-    public static ulong VersionOf(Object file, ClusterSnapshot snapshot)
-    {
-        var secret = snapshot.Find(Object.SpecOneofCase.Secret, file.File.Secret?.Secret ?? "");
-        return Of(OfFile(file), [$"{secret?.Metadata.Generation}"]);
-    }
+    public static ulong VersionOf(Object file, ClusterSnapshot snapshot) =>
+        Of(OfFile(file), [$"{SecretOf(file, snapshot)?.Metadata.Generation}"]);
 
     /// <summary>Returns when a File or its Secret has last changed.</summary>
-    public static long RevisionOf(Object file, ClusterSnapshot snapshot) => Math.Max(
-        file.Metadata.Revision,
-        snapshot.Find(Object.SpecOneofCase.Secret, file.File.Secret?.Secret ?? "")?.Metadata.Revision ?? 0);
+    public static long RevisionOf(Object file, ClusterSnapshot snapshot) =>
+        Math.Max(file.Metadata.Revision, SecretOf(file, snapshot)?.Metadata.Revision ?? 0);
+
+    private static Object? SecretOf(Object file, ClusterSnapshot snapshot) =>
+        snapshot.Find(Object.SpecOneofCase.Secret, file.File.Secret?.Secret ?? "");
 
     private static byte[] ContentOf(V1.FileSpec file) => new V1.FileSpec(file) { OnChange = default }.ToByteArray();
 }

@@ -86,9 +86,15 @@ internal static class ResourceObservations
             return seen with { FailureCount = 0, LastFailure = null, SinceFailedStart = null };
         }
 
-        return StartHistory.IsCrashLoop(snapshot, at, record) && seen.LastFailure is { } crash
-            ? seen with { FailureCount = 1, LastFailure = crash with { Operation = Operation.Start } }
-            : seen;
+        if (StartHistory.IsCrashLoop(snapshot, at, record) && seen.LastFailure is { } crash)
+        {
+            seen = seen with { FailureCount = 1, LastFailure = crash with { Operation = Operation.Start } };
+        }
+
+        return seen.LastFailure is { Operation: Operation.Start, Scope: FailureScope.Passing } start
+            && StartHistory.FollowsCheck(snapshot, at, record)
+                ? seen with { LastFailure = start with { Scope = FailureScope.Elsewhere } }
+                : seen;
 
         // What could not run as it was declared may run as it is declared now, and somewhere it may run already.
         bool IsOfOtherDefinition() => unfit is not null &&

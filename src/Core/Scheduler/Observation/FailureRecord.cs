@@ -24,4 +24,7 @@ public enum FailureScope
 
     /// <summary>Everywhere, as when the parameters are wrong (OCF 6).</summary>
     Cluster,
+
+    /// <summary>On other nodes, as when an application cannot start because a server that it uses is down.</summary>
+    Elsewhere,
 }

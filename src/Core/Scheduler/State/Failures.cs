@@ -16,6 +16,9 @@ internal static class Failures
     /// <summary>The delay before a retry doubles this many times, up to 16 minutes.</summary>
     private const int Doublings = 6;
 
+    /// <summary>A retry in place interrupts nothing, so its delay grows only to a minute.</summary>
+    private const int DoublingsInPlace = 2;
+
     /// <summary>After this many failures, a guest whose host is going down is stopped and started instead.</summary>
     private const int MigrationsMax = 3;
 
@@ -141,6 +144,12 @@ internal static class Failures
             instance.StopReason ??= node.Because(ReasonKind.FailureStops);
         }
 
+        if (failure.Scope == FailureScope.Elsewhere)
+        {
+            AwaitRetryInPlace(state, instance, node, RetryTime(seen, failure, DoublingsInPlace));
+            return;
+        }
+
         if (failure.Operation == Operation.Start && seen.SinceFailedStart != SinceFailedStart.RanHere
             && seen.State is not (ObservedState.Started or ObservedState.Promoted))
         {
@@ -152,7 +161,7 @@ internal static class Failures
             instance.FailedToPromoteOn |= NodeSet.Of(node.Index);
         }
 
-        var retry = failure.Time + (FirstRetry * (1 << Math.Clamp(seen.FailureCount - 1, 0, Doublings)));
+        var retry = RetryTime(seen, failure, Doublings);
         switch (failure.Operation)
         {
             case Operation.Start when seen is
@@ -206,6 +215,28 @@ internal static class Failures
         if (!mayRestart && instance.On(node.Index).LastFailure is { Operation: Operation.MigrateTo })
         {
             instance.Frozen = instance.Frozen.With(node.Index, node.Because(ReasonKind.MigrationFailed));
+        }
+    }
+
+    private static DateTimeOffset RetryTime(ResourceObservation seen, FailureRecord failure, int doublingsMax) =>
+        failure.Time + (FirstRetry * (1 << Math.Clamp(seen.FailureCount - 1, 0, doublingsMax)));
+
+    /// <summary>It runs nowhere meanwhile, because a ban would move it and all that it is with.</summary>
+    private static void AwaitRetryInPlace(ClusterState state, Instance instance, Node node, DateTimeOffset retry)
+    {
+        var isDown = instance.On(node.Index) is
+        {
+            State: not (ObservedState.Started or ObservedState.Promoted), Pending: not ActionKind.Start
+        };
+        if (!isDown || !state.Usable.Has(node.Index))
+        {
+            return;
+        }
+
+        instance.StickyOn |= NodeSet.Of(node.Index);
+        if (state.IsAhead(retry))
+        {
+            instance.StopReason ??= node.Because(ReasonKind.StartRetriedLater) with { Time = retry };
         }
     }
 

@@ -1,3 +1,4 @@
+using Microkernel.Api.Applications;
 using Microkernel.Api.Objects;
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
@@ -75,6 +76,44 @@ internal static class Reloads
         Expect(answer.Failure.Length > 0);
         script.Throughout(400, () => host.Active.Contains("web"));
         Expect(Status(host).Of(["web"]).Single().Verdict.Availability == Availability.Available);
+        script.World.Moods.Always.Clear();
+    }
+
+    [Scenario(3)]
+    public static void RestartByACheck_WhoseStartsFail_MovesNothingAndEndsSoonAfterTheCause(Script script)
+    {
+        var host = BeginFailingRestartByCheck(script);
+        var kept = host.Active.ToList();
+
+        script.Throughout(1200, () => kept.Contains("disk") && kept.TrueForAll(host.Active.Contains));
+        Expect(Status(host).Of(["web"]).Single().Verdict is { Availability: Availability.Down, Planned: false });
+        script.World.Moods.Always.Clear();
+
+        script.Within(70, () => host.Active.Contains("web"));
+    }
+
+    [Scenario(3)]
+    public static void RestartByACheck_WhoseStartsFail_DoesNotKeepItFromFailingOver(Script script)
+    {
+        var host = BeginFailingRestartByCheck(script);
+
+        script.Isolate(host);
+
+        script.Within(120, () => script.World.Hosts.Any(one => one != host && one.Active.Contains("web")));
+        script.World.Moods.Always.Clear();
+    }
+
+    [Scenario(3)]
+    public static void RestartByACheck_ThatHasWorked_LetsALaterFailedStartMoveIt(Script script)
+    {
+        var host = Begin(script);
+        RestartByCheck(script, host);
+        script.Wait(60);
+
+        script.World.Moods.Always[(host.Name, "web", ResourceAction.Start)] = AgentMood.Fails;
+        script.World.Moods.Set(host, "web", ResourceAction.Monitor, AgentMood.Lies);
+
+        script.Within(120, () => script.World.Hosts.Any(one => one != host && one.Active.Contains("web")));
         script.World.Moods.Always.Clear();
     }
 
@@ -161,6 +200,18 @@ internal static class Reloads
     {
         host.Core!.Process.Do(() => _ = host.Core.Operations.Reload(RestartOfWeb, Call));
         script.World.RunUntil(script.World.NowMs + script.World.Random.Next(700), null);
+    }
+
+    private static void RestartByCheck(Script script, SimulatedHost host) =>
+        script.Ask(host, core => core.Get<Reloader>().RestartAsync("web", "its check fails", isOfCheck: true));
+
+    private static SimulatedHost BeginFailingRestartByCheck(Script script)
+    {
+        var host = Begin(script);
+        script.World.Moods.Always[(host.Name, "web", ResourceAction.Start)] = AgentMood.Fails;
+        RestartByCheck(script, host);
+        script.Within(10, () => !host.Active.Contains("web"));
+        return host;
     }
 
     private static SimulatedHost BeginWithFile(Script script, OnChange onChange)
