@@ -65,6 +65,18 @@ public sealed class QuietTests
         Assert.Equal(messages, Sent.Count());
     }
 
+    [Theory]
+    [InlineData(120, 0)]
+    [InlineData(400, 2)]
+    public void Replica_ThatRecoversAfterAPowerCut_IsReportedOnlyIfThatTakesLong(int seconds, int messages)
+    {
+        var before = _night.Loses("a").Pass(1).Fences("a").Pass(30).HasNo("MK-NODE-OFFLINE").Pass(40).Letters.Count;
+
+        _night.Has("MK-PATRONI-MEMBER", Severity.Warning, "web").Pass(seconds).HasNo("MK-PATRONI-MEMBER").Pass(60);
+
+        Assert.Equal(messages, _night.Letters.Count - before);
+    }
+
     [Fact]
     public void PowerCut_NamesTheServiceAndNotItsJob()
     {

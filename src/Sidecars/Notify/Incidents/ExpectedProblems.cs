@@ -21,6 +21,7 @@ internal static class ExpectedProblems
         var hasLoss = state.Incidents.Any(incident => incident.HasLoss);
         var isAway = hasLoss && status.Problems.Any(problem =>
             problem.Code is "MK-NODE-OFFLINE" or "MK-NODE-UNCLEAN" or "MK-WITNESS-LOST");
+        FollowLoss(state, hasLoss, status.Time);
         var work = new PlannedWork(state, status);
         work.Follow();
         var before = state.Expected.Clone();
@@ -30,7 +31,7 @@ internal static class ExpectedProblems
         {
             var earlier = before.GetValueOrDefault(topic.Key);
             var since = earlier is null || earlier.Equals(NotYet) ? status.Time : earlier;
-            var followsLoss = (hasLoss || earlier is not null) && topic.All(IsLackOfReserve);
+            var followsLoss = (state.LossEnded is not null || earlier is not null) && topic.All(IsLackOfReserve);
             // An operator has taken that host out of service, and knows that it is no reserve.
             var isPlanned = topic.All(one => work.Explains(one, wasExpected: earlier is not null)
                 || (IsLackOfReserve(one) && one.CausedBy?.Code == "MK-NODE-LEFT"));
@@ -48,7 +49,17 @@ internal static class ExpectedProblems
         return news.ToLookup(Topics.Of);
     }
 
+    /// <summary>A host is back before its copies are, as while PostgreSQL recovers and is rewound.</summary>
+    private static void FollowLoss(NotifyState state, bool hasLoss, Timestamp now) =>
+        state.LossEnded = state.LossEnded switch
+        {
+            _ when hasLoss => NotYet,
+            { } ended when ended.Equals(NotYet) => now,
+            { } ended when now.Since(ended) < Patience => ended,
+            _ => null,
+        };
+
     private static bool IsLackOfReserve(Problem problem) => problem.Severity == Severity.Warning
-        && (Topics.IsForecast(problem.Code) || problem.Code is "MK-RESOURCE-DEGRADED" or "MK-DRBD-DISCONNECTED"
-            or "MK-ARRAY-DEGRADED" or "MK-ISCSI-SESSION-LOST" or "MK-PATHS-MISSING" or "MK-ARBITER");
+        && (Topics.IsForecast(problem.Code) || Topics.IsLackOfCopy(problem.Code)
+            || problem.Code is "MK-ARRAY-DEGRADED" or "MK-ISCSI-SESSION-LOST" or "MK-PATHS-MISSING" or "MK-ARBITER");
 }

@@ -49,16 +49,14 @@ internal sealed class PlannedWork(NotifyState state, GetStatusResponse status)
 
     public bool Explains(Problem problem, bool wasExpected) => problem.Severity == Severity.Warning
         && state.WorkBegan is { } began && status.Time.Since(began) < LengthMax
-        && (Topics.IsForecast(problem.Code) || (IsLackOfCopy(problem) && (_hasJob || MayHaveTakenCopy(wasExpected)))
+        && (Topics.IsForecast(problem.Code)
+            || (Topics.IsLackOfCopy(problem.Code) && (_hasJob || MayHaveTakenCopy(wasExpected)))
             || (_isInMaintenance && problem.Code is "MK-MAINTENANCE" or "MK-RESOURCE-UNKNOWN"));
 
     public bool MayHaveLeft(Problem problem) => problem.Severity == Severity.Warning && state.WorkEnded is not null
-        && (Topics.IsForecast(problem.Code) || IsLackOfCopy(problem));
+        && (Topics.IsForecast(problem.Code) || Topics.IsLackOfCopy(problem.Code));
 
     /// <summary>A copy that goes long after the host was emptied has failed on another host.</summary>
     private bool MayHaveTakenCopy(bool wasExpected) => _hasEmptiedHost && (wasExpected || status.Transition is not null
         || state.WorkEnded is not null || status.Time.Since(state.WorkBegan) < Aftermath);
-
-    private static bool IsLackOfCopy(Problem problem) =>
-        problem.Code is "MK-RESOURCE-DEGRADED" or "MK-DRBD-DISCONNECTED";
 }

@@ -19,6 +19,9 @@ internal static class Topics
     /// <summary>Whether it is a forecast of the drill, which also disappears when it has come true.</summary>
     public static bool IsForecast(string topic) => topic.StartsWith("MK-DRILL", StringComparison.Ordinal);
 
+    public static bool IsLackOfCopy(string code) =>
+        code is "MK-RESOURCE-DEGRADED" or "MK-DRBD-DISCONNECTED" or "MK-PATRONI-MEMBER";
+
     public static string Of(Problem problem) => Of(problem.Code, problem.About);
 
     public static string Of(Event happened) => Of(happened.Code, happened.About);
