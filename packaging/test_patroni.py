@@ -1,5 +1,6 @@
 """What the keeper and the first start of a database decide."""
 import json
+import signal
 import subprocess
 import sys
 import tempfile
@@ -9,10 +10,14 @@ from unittest import mock
 
 sys.path.append(str(Path(__file__).parent.parent / "src/Sidecars/EtcdGateway/Member"))
 
+from bounded_stop import signal_for
 from decisions import (MB, Disk, Streak, has_gone_back, has_missed_wal, is_outdated, last_used_timeline,
-                       may_be_replaced, must_drop_slot, newest)
+                       may_be_replaced, must_drop_slot, must_drop_users_slot, newest)
 from postgres import describe_copy, rules_in
 from recopy import Recopy
+from repository import Backup
+from restore import backup_for, timeline_at
+from roles import accepts, verifier_of
 from store import Keys, encode
 
 ROOMY, LOW, SCARCE = Disk(1000 * MB, 9000 * MB), Disk(9000 * MB, 1000 * MB), Disk(9900 * MB, 100 * MB)
@@ -42,6 +47,48 @@ class DiskTests(unittest.TestCase):
             slot = {"kept": megabytes * MB, "active": False, "synchronous": False, "lost": False, **state}
             self.assertEqual(expected, must_drop_slot(slot, disk), (disk, slot))
 
+    def test_slot_of_a_user_outlasts_that_of_a_member(self):
+        for expected, disk, megabytes, is_active in [
+                (False, LOW, 2000, False), (True, ROOMY, 3000, False), (False, ROOMY, 3000, True),
+                (True, SCARCE, 100, True), (False, SCARCE, 20, False)]:
+            self.assertEqual(expected, must_drop_users_slot(megabytes * MB, is_active, disk), (disk, megabytes))
+
+
+class StopTests(unittest.TestCase):
+    def test_only_readers_and_clients_are_hurried(self):
+        for title, expected in [
+                (b"postgres: pg: walsender replication 10.1.4.2(5555) streaming 0/3000148", [None, None, None]),
+                (b"postgres: pg: checkpointer", [None, None, None]),
+                (b"postgres: pg: archiver last was 000000010000000000000003", [None, None, None]),
+                (b"postgres: pg: walsender replication shop 10.1.4.9(5555) idle", [None, signal.SIGTERM, signal.SIGKILL]),
+                (b"postgres: pg: walsender barman ::1(5555) streaming", [None, signal.SIGTERM, signal.SIGKILL]),
+                (b"postgres: pg: shop shop [local] SELECT", [None, signal.SIGTERM, signal.SIGKILL])]:
+            self.assertEqual(expected, [signal_for(title, "replication", waited) for waited in (0.5, 2, 5)], title)
+
+
+class RoleTests(unittest.TestCase):
+    def test_verifier_accepts_only_its_own_password(self):
+        verifiers = [verifier_of("own", b"salt"), verifier_of("own", b"pepper", 8192), verifier_of("other", b"salt"),
+                     "md5" + "0" * 32, None]
+        self.assertEqual([True, True, False, False, False], [accepts(one, "own") for one in verifiers])
+
+
+class RestoreTests(unittest.TestCase):
+    """Timeline 2 was left for 103 by a restore to position 250, after a backup at position 300."""
+    BEGAN = {2: 20, 103: 40}
+    BACKUPS = [Backup("first", True, 10, 1, 100, 0), Backup("abandoned", False, 30, 2, 300, 0)]
+
+    def test_newest_state_is_on_the_highest_timeline_despite_a_gap(self):
+        self.assertEqual(103, timeline_at(float("inf"), self.BEGAN, self.BACKUPS))
+
+    def test_time_is_on_the_timeline_that_was_in_use_then(self):
+        self.assertEqual([1, 2, 2, 103], [timeline_at(time, self.BEGAN, self.BACKUPS) for time in (15, 25, 35, 45)])
+
+    def test_backup_that_a_restore_has_left_behind_serves_only_its_own_timeline(self):
+        self.assertEqual("first", backup_for(45, 103, {1: 200, 2: 250}, self.BACKUPS).label)
+        self.assertEqual("abandoned", backup_for(35, 2, {1: 200}, self.BACKUPS).label)
+        self.assertIsNone(backup_for(10.5, 1, {}, self.BACKUPS))
+
 
 class RestartTests(unittest.TestCase):
     def test_request_holds_only_under_the_primary_that_preceded_it(self):
@@ -63,8 +110,13 @@ class RecopyTests(unittest.TestCase):
                 {"sync": {"leader": "n2"}}, {"sync": {"leader": "n3"}}, {"config": {"pause": True}},
                 {"failover": {"member": "n2"}}, {"members/n1": {"state": "starting", "role": "primary"}},
                 {"members/n1": {"state": "running", "role": "replica"}}, {"keepers/n1": {"disk": "full"}},
-                {"keepers/n1": {"silent": True}}]:
+                {"keepers/n1": {"silent": True}}, {"maintenance/n2": "true"}]:
             self.assertFalse(may_be_replaced("n2", keys(**changed)), changed)
+
+    def test_damaged_synchronous_copy_is_replaced_unless_the_primary_is_damaged_too(self):
+        sync = {"leader": "n1", "sync_standby": "n2"}
+        self.assertTrue(may_be_replaced("n2", keys(sync=sync), is_damaged=True))
+        self.assertFalse(may_be_replaced("n2", keys(sync=sync, **{"keepers/n1": {"damage": ["x"]}}), is_damaged=True))
 
     def test_replica_whose_receivers_keep_being_turned_away_does_not_count_as_streaming(self):
         recopy = Recopy()
@@ -82,7 +134,7 @@ class RecopyTests(unittest.TestCase):
 
 class FirstStartTests(unittest.TestCase):
     def test_newest_copy_leads(self):
-        for older, newer in [({}, copy(led=True)), (copy(), copy(position=101)), (copy(position=200), copy(led=True)),
+        for older, newer in [(copy(), copy(position=101)), (copy(position=200), copy(led=True)),
                              (copy(led=True), copy(timeline=3, position=9))]:
             self.assertEqual(("n2", "n1"), (newest({"n1": older, "n2": newer}), newest({"n1": newer, "n2": older})))
 
@@ -102,8 +154,9 @@ Min recovery ending loc's timeline: 0"""
             (data / "backup_label").write_text("START WAL LOCATION: 0/5000028 (file 000000020000000000000005)\n")
             self.assertEqual("n2", newest({"n1": describe_copy("", data), "n2": primary}))
 
-    def test_copy_of_a_replica_does_not_lead_while_another_is_missing(self):
-        self.assertIsNone(newest({"n1": {}, "n2": copy()}))
+    def test_only_a_former_primary_after_a_reset_leads_while_another_copy_is_missing(self):
+        leaders = [newest({"n1": {}, "n2": copy(led=led)}, is_reset) for led in (False, True) for is_reset in (False, True)]
+        self.assertEqual([None, None, None, "n2"], leaders)
 
     def test_no_copy_leads_among_those_of_different_databases(self):
         self.assertIsNone(newest({"n1": copy(), "n2": copy(system="8")}))

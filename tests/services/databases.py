@@ -188,6 +188,10 @@ class PatroniConsole(Patroni):
         return browser.play(self, "create")
 
 
+class PatroniInUse(Patroni):
+    name = "patroni"
+
+
 class PatroniUpgraded(Patroni):
     name = "patroni"
     release = "0729c8b6"
@@ -265,3 +269,4 @@ ALL["patroni-small-disks"] = PatroniSmallDisks
 ALL["patroni-adopted"] = PatroniAdopted
 ALL["patroni-console"] = PatroniConsole
 ALL["patroni-upgraded"] = PatroniUpgraded
+ALL["patroni-use"] = PatroniInUse

@@ -24,7 +24,7 @@ class Microkernel(Manager):
         each(self.hosts, lambda host: host.run(
             "apt-get update; apt-get install --yes --no-install-recommends "
             f"microkernel-core mkctl {drivers} {' '.join(packages)}"))
-        joins = [line for line in self.run("mkctl init office").splitlines() if line.strip().startswith("mkctl join ")]
+        joins = [line for line in self.hosts[0].run("mkctl init office").splitlines() if line.strip().startswith("mkctl join ")]
         for host, join in zip(self.hosts[1:], joins):
             host.run(join)
         until("all nodes online", self.is_idle)

@@ -26,7 +26,7 @@ class CareTrial(PatroniTrial):
              "lower_setting", "restart_paused", "long_absence", "stale_copy", "accept_loss", "give_up_timeline",
              "put_back_older_copy", "recreate", "recreate_with_stale_copy", "recreate_with_damaged_copy",
              "recreate_with_missing_copy", "give_up_timeline_after_recreation", "cut_replica_in_copy",
-             "cut_primary_in_copy", "reinstall", "point_in_time", "major_upgrade", "restart_without_client",
+             "cut_primary_in_copy", "reinstall", "major_upgrade", "restart_without_client",
              "recreate_after_deleting_manifests", "mistype_setting", "cut_primary_in_restart",
              "recreate_with_diverged_copy"]
     planned = [*PatroniTrial.planned, "raise_setting", "lower_setting", "restart_without_client", "recreate"]
@@ -52,13 +52,15 @@ class CareTrial(PatroniTrial):
         self.cluster.run(f"mkctl unstandby {replica}")
 
     def hang_patroni_alone(self, primary, replica):
-        main_process = f"systemctl show --property MainPID --value {self.database.unit}"
+        main_process = "pgrep -x patroni"
         self.cluster.run(f"mkctl standby {replica} --wait")
-        hung = primary.run(main_process)
+        hung, started = primary.run(main_process), self.ask(primary, STARTED)
         primary.run(f"kill -STOP {hung}")
-        until("another Patroni", lambda: primary.run(main_process) not in (hung, "0"), pause=3)
+        until("another Patroni", lambda: primary.run(main_process) != hung, pause=3)
         self.await_writes()
         self.cluster.run(f"mkctl unstandby {replica}")
+        self.settle()
+        expect(self.ask(primary, STARTED) == started, "PostgreSQL was restarted")
 
     def mistype_rule(self, primary, replica):
         good = self.declare_settings(lambda text: text.replace("samenet scram-sha-256", "samenet scrum"))
@@ -343,7 +345,7 @@ class CareTrial(PatroniTrial):
         expect("keys remain" not in answer, answer)
         left = self.cluster.run(
             "for kind in resources files secrets locations orders; do mkctl get $kind -o json; done")
-        expect("patroni" not in left, f"objects are left: {left}")
+        expect("patroni" not in left.replace("patroni-tls", ""), f"objects are left: {left}")
         expect(not any(host.succeeds("pgrep -x 'patroni|postgres'") for host in self.hosts), "it still runs")
 
     def declare_again(self):
@@ -368,26 +370,6 @@ class CareTrial(PatroniTrial):
         for folder in ["etc/microkernel", "var/lib/microkernel", "var/lib/microkernel-etcd-gateway",
                        "var/lib/postgresql/patroni"]:
             subprocess.run(["find", disk / folder, "-mindepth", "1", "-delete"], check=True)
-
-    def point_in_time(self, primary, _):
-        configure, back_up = blocks("Backups")
-        set_aside, restore = blocks("Restoring to a point in time")
-        primary.run("install -d -o postgres /srv/shared/backup")
-        primary.run(configure)
-        self.settle()
-        primary = self.database.serving()
-        primary.run(back_up)
-        self.ask(primary, "create table precious as select generate_series(1, 1000)")
-        kept, moment = set(self.acknowledged()), self.ask(primary, "select pg_sleep(1); select now()")
-        self.ask(primary, "select pg_sleep(1); drop table precious")
-        primary.run("runuser -u postgres -- pgbackrest --stanza=patroni check")
-        for host in self.hosts:
-            host.run(set_aside)
-        primary.run(f"TIME='{moment}'\n{restore}")
-        expect(self.ask(primary, "select count(*) from precious") == "1000", "the table is not back")
-        self.await_writes()
-        expect(not (self.missing() - self.lost) & kept, "writes from before that time are lost")
-        self.lost |= self.missing()
 
     def major_upgrade(self, primary, replica):
         """Debian 13 has only one version, so unless the hosts have a later one, pg_upgrade stays at that."""

@@ -81,10 +81,9 @@ class PatroniTrial(Trial):
         expect(self.interruptions(first) == 1, "the change has interrupted the client")
 
     def break_replication(self, primary, replica):
-        psql = self.database.psql
-        password = primary.run(psql, "select rolpassword from pg_authid where rolname = 'replication'")
-        primary.run(psql, """alter role replication password 'changed';
-            select pg_terminate_backend(pid) from pg_stat_replication""")
+        psql, rules = self.database.psql, f"{self.database.home}/patroni/pg_hba.conf"
+        primary.run(f"sed -i '1i host replication all all reject' {rules}")
+        primary.run(psql, "select pg_reload_conf(), pg_sleep(1); select pg_terminate_backend(pid) from pg_stat_replication")
         began = time.monotonic()
         until("the problem", self.has_member_problem)
         took = time.monotonic() - began
@@ -95,7 +94,7 @@ class PatroniTrial(Trial):
             answer = self.cluster.run(f"! mkctl {command} 2>&1")
             expect("does not stream" in answer, f"mkctl {command}: {answer}")
         expect(self.database.holders() == [primary], "the primary has lost its address")
-        primary.run(psql, f"alter role replication password '{password}'")
+        primary.run(f"sed -i 1d {rules}; {psql} -c 'select pg_reload_conf()'")
 
     def mistype_settings(self, primary, replica):
         """A rule of pg_hba is indented too little. Patroni must still start."""
@@ -127,7 +126,7 @@ class PatroniTrial(Trial):
         expect(self.interruptions(first) == switchovers <= 2, f"{self.interruptions(first)} interruptions")
 
     def hang_primary(self, primary, replica):
-        primary.run(f"systemctl kill --kill-whom=main --signal=STOP {self.database.unit}")
+        primary.run("pkill -STOP -x patroni")
         until("the address to move", lambda: self.database.holders() == [replica], pause=3)
 
     def cut_replication(self, primary, replica):

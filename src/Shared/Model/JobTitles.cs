@@ -15,6 +15,7 @@ public static class JobTitles
         { RevertGuest: { } revert } => $"put the guest {revert.Guest} back to a backup",
         { RepairArray: { } repair } => $"repair the array {repair.Resource}",
         { RestartDatabase: { } restart } => $"restart the database {restart.Database}",
+        { RestoreDatabase: { } restore } => $"restore the database {restore.Database}",
         { DeleteDatabase: { } delete } => $"delete the database {delete.Database}",
         { ResolvePool: { } resolve } => $"resolve the pool {resolve.Pool}",
         _ => "work of a later version",

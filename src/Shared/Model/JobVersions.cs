@@ -7,7 +7,8 @@ public static class JobVersions
 {
     /// <summary>Tells whether the previous release lacks a job.</summary>
     public static bool IsNew(this JobSpec spec) =>
-        spec is { RestartDatabase: not null } or { DeleteDatabase: not null } or { ResolvePool: not null };
+        spec is { RestartDatabase: not null } or { DeleteDatabase: not null } or { ResolvePool: not null }
+            or { RestoreDatabase: not null };
 
     /// <summary>Tells whether a core or sidecar is of the previous release.</summary>
     public static bool IsPrevious(string version) => version.StartsWith("0.4.", StringComparison.Ordinal);

@@ -27,6 +27,7 @@ public static class RecipeBook
             {
                 { Postgres: { } postgres } =>
                     await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation),
+                { PostgresBackup: { } backup } => await PostgresBackups.ExpandAsync(backup, all, cluster, cancellation),
                 { Container: { } container } => await NewContainer.ExpandAsync(container, all, cluster, cancellation),
                 { Rollback: { } rollback } => await Rollback.ExpandAsync(rollback, all, cluster, cancellation),
                 _ => ([.. await ObjectsOfAsync(request, all, cluster, cancellation)], []),
@@ -67,7 +68,8 @@ public static class RecipeBook
             _ => throw Mistakes.Invalid(
                 "", null,
                 "a recipe: pool, volume, guest, appliance, postgres, address, service, defined_guest"
-                + ", restored_guest, adopted_guest, grown_volume, added_disk, deleted_guest, container or rollback"),
+                + ", restored_guest, adopted_guest, grown_volume, added_disk, deleted_guest, container, rollback"
+                + " or postgres_backup"),
         };
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));

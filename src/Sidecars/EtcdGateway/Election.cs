@@ -1,4 +1,5 @@
 using Etcdserverpb;
+using Google.Protobuf;
 using Microkernel.EtcdGateway.Patroni;
 using Mvccpb;
 
@@ -9,8 +10,8 @@ internal sealed class Election(GatewaySettings settings, ResponseHeader header, 
 {
     private static readonly string[] OfPatroni =
     [
-        "initialize", "config", "sync", "failover", "status",
-        PatroniKeys.Members, PatroniKeys.Keepers, PatroniKeys.Restarts, PatroniKeys.Copies,
+        "initialize", "config", "sync", "failover", "status", DeclaredSettings.AgreedKey,
+        PatroniKeys.Members, PatroniKeys.Keepers, PatroniKeys.Restarts, PatroniKeys.Copies, PatroniKeys.Maintenance,
     ];
 
     /// <summary>Whether they are of another history, and say nothing about the present.</summary>
@@ -48,6 +49,10 @@ internal sealed class Election(GatewaySettings settings, ResponseHeader header, 
     public long LeaseOf(string node) => Leader is { Lease: not 0 } leader && leader.Value.ToStringUtf8() == node
         ? leader.Lease
         : Find(settings.Folder + PatroniKeys.Members + node)?.Lease ?? 0;
+
+    /// <summary>One of Patroni's keys; without a value if it is missing.</summary>
+    public KeyValue KeyOf(string name) =>
+        Find(settings.Folder + name) ?? new() { Key = ByteString.CopyFromUtf8(settings.Folder + name) };
 
     private KeyValue? Find(string key) => keys.Find(pair => pair.Key.ToStringUtf8() == key);
 

@@ -117,6 +117,7 @@ internal sealed class GatewayAgent(Gateways gateways, DriverSetup setup) : IReso
                 gateways.ReportLastLeader(resource);
                 break;
             case ResourceAction.Monitor when setup.Session.IsActive && gateways.Serve(resource) is { } running:
+                gateways.ChoresOf(resource).IsManaged = operation.Meta.GetValueOrDefault("is-managed") != "false";
                 if (_passwords.Apply(operation, running) is { } changed)
                 {
                     gateways.Save(resource, changed);

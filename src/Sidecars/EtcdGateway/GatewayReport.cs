@@ -17,6 +17,9 @@ internal sealed record GatewayReport(string Score)
 
     public ResourceProblem? Problem { get; init; }
 
+    /// <summary>What a promotion here would lose; empty for nothing.</summary>
+    public string Caveat { get; init; } = "";
+
     public LastLeader? LastLeader { get; init; }
 
     /// <inheritdoc cref="Patroni.PatroniKeys.LastRestartOf"/>
@@ -51,6 +54,7 @@ internal sealed record GatewayReport(string Score)
         LastLeaders.Attribute(resource, LastLeader),
         ResourceProblem.Attribute(resource, Problem),
         ResourceObstacle.Attribute(resource, Obstacle),
+        new() { Name = $"caveat:{resource}", Value = Caveat },
         new() { Name = $"detail:{resource}", Value = Detail },
         new() { Name = $"promotion:{resource}", Value = Score },
         // This comes first, so that a job that sees the restart's id also sees what is still pending.

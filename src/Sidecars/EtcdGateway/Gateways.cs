@@ -18,6 +18,7 @@ internal sealed class Gateways : BackgroundService
     private readonly Lock _lock = new();
     private readonly Dictionary<string, IDisposable> _listeners = [];
     private readonly ConcurrentDictionary<string, MemberWatch> _members = [];
+    private readonly ConcurrentDictionary<string, MemberChores> _chores = [];
     private readonly SemaphoreSlim _reporting = new(1);
     private readonly OffHosts _off = new();
     private readonly string _folder;
@@ -65,6 +66,9 @@ internal sealed class Gateways : BackgroundService
     /// <inheritdoc cref="MemberWatch.IsAbandoned"/>
     public bool HasAbandonedPrimary(string resource) => _members.GetValueOrDefault(resource) is { IsAbandoned: true };
 
+    public MemberChores ChoresOf(string resource) =>
+        _chores.GetOrAdd(resource, _ => new(resource, _setup.Session.Node, Core, _setup.Time));
+
     /// <summary>Returns the running gateways that serve another prefix on the same port.</summary>
     public IEnumerable<string> RivalsOf(GatewaySettings settings) => _notes.Resources.Where(
         resource => Find(resource) is { } other && other.Port == settings.Port && other.Prefix != settings.Prefix);
@@ -90,6 +94,7 @@ internal sealed class Gateways : BackgroundService
         {
             _notes.Remove(resource);
             _members.TryRemove(resource, out _);
+            _chores.TryRemove(resource, out _);
             Close(resource);
             Publish(resource, new GatewayReport(""));
         }
@@ -111,7 +116,7 @@ internal sealed class Gateways : BackgroundService
             {
                 if (_listeners.ContainsKey(resource) && ReportOf(resource, settings, now) is { } report)
                 {
-                    Publish(resource, report);
+                    Publish(resource, report with { Problem = report.Problem ?? ChoresOf(resource).Problem });
                 }
             }
 
@@ -123,6 +128,11 @@ internal sealed class Gateways : BackgroundService
             if (!now.IsHeld)
             {
                 await _holders.ReconcileAsync(settings, now, ct);
+            }
+
+            if (now is { IsHeld: false, Patroni.Exist: true })
+            {
+                await ChoresOf(resource).DoAsync(now, ct);
             }
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or RpcException)

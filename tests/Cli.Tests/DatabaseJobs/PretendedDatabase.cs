@@ -11,6 +11,7 @@ namespace Microkernel.Cli.Tests.DatabaseJobs;
 internal sealed class PretendedDatabase : CallInvoker
 {
     private readonly Dictionary<string, string> _restartIds = new() { ["a"] = "none", ["b"] = "none" };
+    private readonly Dictionary<(string Node, string Id), int> _commands = [];
 
     public List<V1.Object> Objects { get; } =
     [
@@ -32,6 +33,9 @@ internal sealed class PretendedDatabase : CallInvoker
     public Timestamp ReplicaSince { get; set; } = new();
 
     public string? Obstacle { get; set; }
+
+    /// <summary>The step of restore.py that fails.</summary>
+    public string? FailingStep { get; set; }
 
     public Action<string>? AfterEffect { get; set; }
 
@@ -67,6 +71,12 @@ internal sealed class PretendedDatabase : CallInvoker
         MoveRequest move => Move(move),
         RestartRequest restart => Note($"restart all of {string.Join('+', restart.Resources)}", new RestartResponse()),
         ApplyRequest apply => Apply(apply),
+        GetRequest get => new GetResponse { Object = Objects.Single(one => one.Name() == get.Name).Clone() },
+        CleanupRequest => new CleanupResponse(),
+        StartHostCommandRequest start => Run(start),
+        GetHostCommandRequest get => _commands.TryGetValue((get.Node, get.Id), out var code)
+            ? new GetHostCommandResponse { Started = true, ExitCode = code, Output = ByteString.CopyFromUtf8("no\n") }
+            : new GetHostCommandResponse(),
         DeleteRequest { DryRun: true } => new DeleteResponse(),
         DeleteRequest delete => Delete(delete),
         _ => throw new RpcException(new(StatusCode.Unimplemented, request.Descriptor.Name)),
@@ -108,14 +118,21 @@ internal sealed class PretendedDatabase : CallInvoker
     private InstructResourceResponse Obey(InstructResourceRequest order)
     {
         var done = new InstructResourceResponse { Succeeded = true };
-        if (order.Command == "admin-forget")
+        if (order.Command.Split('-') is ["admin", var command])
         {
-            return Effects.Contains("forget") ? done : Note("forget", done);
+            return Effects.Contains(command) ? done : Note(command, done);
         }
 
         var isRepeated = _restartIds[order.Node] == order.Arguments["id"];
         _restartIds[order.Node] = order.Arguments["id"];
         return isRepeated ? done : Note($"restart {order.Node}", done);
+    }
+
+    private StartHostCommandResponse Run(StartHostCommandRequest start)
+    {
+        var step = start.Command[5];
+        _commands.Add((start.Node, start.Id), step == FailingStep ? 1 : 0);
+        return Note($"{step} on {start.Node}", new StartHostCommandResponse());
     }
 
     private MoveResponse Move(MoveRequest move)
@@ -128,9 +145,10 @@ internal sealed class PretendedDatabase : CallInvoker
     {
         var changed = apply.Objects.Except(Objects).ToList();
         changed.ForEach(one => Objects[Objects.FindIndex(old => old.Name() == one.Name())] = one);
+        var verb = changed.Exists(one => one.Resource.TargetRole == TargetRole.Stopped) ? "disable" : "enable";
         return changed.Count == 0
             ? new()
-            : Note($"disable {string.Join('+', changed.Select(one => one.Name()))}", new ApplyResponse());
+            : Note($"{verb} {string.Join('+', changed.Select(one => one.Name()))}", new ApplyResponse());
     }
 
     private DeleteResponse Delete(DeleteRequest delete)

@@ -30,6 +30,8 @@ public class MomentTextTests
     [InlineData("2026-12-19 03:12", "2026-12-19T03:12:00+01:00")]
     [InlineData("2026-07-01 03:12", "2026-07-01T03:12:00+01:00")]
     [InlineData("2026-12-19 03:12:04.123+01:00", "2026-12-19T03:12:04.123+01:00")]
+    [InlineData("2026-12-19 02:12:04.123456+00", "2026-12-19T03:12:04.123456+01:00")]
+    [InlineData("2026-12-19 02:12:04Z", "2026-12-19T03:12:04+01:00")]
     [InlineData("2026-12-19T02:12:00Z", "2026-12-19T03:12:00+01:00")]
     public void Read_AtNineInTheMorning_IsThatMoment(string text, string expected) => Assert.Equal(
         DateTimeOffset.Parse(expected, CultureInfo.InvariantCulture), new MomentText(NineOClock).Read("--since", text));

@@ -21,6 +21,26 @@ public sealed class PostgresOriginTests : IClusterReader
         Assert.Contains(answer.Objects, one => one.File?.Secret?.Secret == "pg-tls");
     }
 
+    [Theory]
+    [InlineData("de_DE.UTF-8", "de_DE.UTF-8")]
+    [InlineData("en_GB.UTF-8", "C.UTF-8")]
+    public async Task NewDatabase_GetsALocaleThatAllHostsHave(string ofSecondHost, string expected)
+    {
+        _traitsOf = (node, _) => new() { ["locale"] = node == "vapp2" ? ofSecondHost : "de_DE.UTF-8" };
+
+        Assert.Contains($"locale: '{expected}'", SettingsOf(await ExpandAsync()), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task DeletedDatabase_GetsBackWhatWasAddedToItsFile()
+    {
+        _traitsOf = (_, _) =>
+            new(Data()) { ["own_postgresql"] = "parameters:\n  jit: 'off'\n", ["own_settings"] = "log: {}\n" };
+
+        Assert.EndsWith(
+            "\n  parameters:\n    jit: 'off'\nlog: {}\n", SettingsOf(await ExpandAsync()), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task MissingPackage_IsNamedWithItsHost()
     {

@@ -17,6 +17,7 @@ public class JobPolicyTests
     [InlineData("restartDatabase", null)]
     [InlineData("resolvePool", null)]
     [InlineData("deleteDatabase", StatusCode.PermissionDenied)]
+    [InlineData("restoreDatabase", StatusCode.PermissionDenied)]
     [InlineData("patch", StatusCode.PermissionDenied)]
     [InlineData("destroyVolume", StatusCode.PermissionDenied)]
     [InlineData("replaceDisk", StatusCode.PermissionDenied)]

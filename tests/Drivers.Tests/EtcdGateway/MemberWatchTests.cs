@@ -255,6 +255,57 @@ public sealed class MemberWatchTests
         Assert.Contains("different databases", After(20)!.Problem?.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("lacks", "extension ip4r 2.4", "lacks the extension ip4r 2.4")]
+    [InlineData("reordered", "shop", "collation version")]
+    public void Replica_WhoseHostDiffers_IsAnObstacleButKeepsItsScore(string kind, string finding, string reason)
+    {
+        _keys["keepers/n2"] = $$"""{"{{kind}}":["{{finding}}"]}""";
+        After(0);
+
+        var report = After(2)!;
+
+        Assert.Equal(("1", Takeover.Code), (report.Score, report.Problem?.Code));
+        Assert.Contains(reason, report.Obstacle?.Reason, StringComparison.Ordinal);
+        _keys["keepers/n1"] = _keys["keepers/n2"];
+        Assert.Null(After(1)!.Obstacle);
+    }
+
+    [Fact]
+    public void Replica_WithADamagedCopy_IsNeverPromoted()
+    {
+        _keys["keepers/n2"] = """{"damage":["a page has a wrong checksum"]}""";
+
+        Assert.Equal("-INFINITY", After(0)!.Score);
+    }
+
+    [Fact]
+    public void Replica_NamesWhatItsPromotionWouldLose()
+    {
+        _keys["keepers/n1"] = """{"slots":["copied","new"]}""";
+        _keys["keepers/n2"] = """{"slots":["copied"],"unlogged":["shop.public.sessions"]}""";
+        After(0);
+
+        Assert.Equal(
+            "loses the replication slots new, of which it has no copy, and empties the unlogged tables"
+            + " shop.public.sessions",
+            After(2)!.Caveat);
+    }
+
+    [Theory]
+    [InlineData("""{"backup":{"state":"ok","last":1800000000}}""", "primary; last backup 2027-01-15 08:00:00Z", null)]
+    [InlineData("""{"backup":{"state":"idle","last":0}}""", "primary; no backup yet", "MK-POSTGRES-BACKUP")]
+    [InlineData("""{"unarchived":true}""", "primary", "MK-POSTGRES-BACKUP")]
+    [InlineData("""{"reordered":["shop"]}""", "primary", "MK-POSTGRES-DATA")]
+    public void Primary_ShowsItsBackupsAndWhatItsKeeperFinds(string keeper, string detail, string? code)
+    {
+        (_keys["leader"], _keys["keepers/n2"]) = ("n2", keeper);
+
+        var report = _watch.Report(new(_keys), isPromoted: true)!;
+
+        Assert.Equal((detail, code), (report.Detail, report.Problem?.Code));
+    }
+
     private void LosePrimary()
     {
         _keys.Remove("leader");

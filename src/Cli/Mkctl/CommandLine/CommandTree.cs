@@ -156,6 +156,9 @@ internal static class CommandTree
         root.Add(DrbdCommand.Create(environment));
         root.Add(new Command("postgres", "Databases under Patroni; see also 'mkctl create postgres'.")
         {
+            new PostgresPsqlCommand(environment),
+            new PostgresBackupCommand(environment),
+            new PostgresRestoreCommand(environment),
             new PostgresAcceptLossCommand(environment),
             new PostgresResetCommand(environment),
             new PostgresDeleteCommand(environment),

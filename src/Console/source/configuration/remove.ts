@@ -57,7 +57,7 @@ const deleteDatabase = (database: string): Action =>
     {
       title: `Delete the database ${database}?`,
       text: [
-        "A job stops all its members, and then deletes all its resources, constraints, secrets and keys.",
+        "A job stops all its members, and then deletes all its resources, constraints, passwords and keys.",
         `Its data is kept on the hosts, in /var/lib/postgresql/patroni/${database}.`,
       ],
       typed: database,

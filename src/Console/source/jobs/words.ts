@@ -25,6 +25,8 @@ export function titleOf(spec: JobSpec | undefined): string {
       return `Restart the database ${work.value.database}`;
     case "deleteDatabase":
       return `Delete the database ${work.value.database}`;
+    case "restoreDatabase":
+      return `Restore the database ${work.value.database}`;
     default:
       return "Work of a later version";
   }

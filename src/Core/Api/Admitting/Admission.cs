@@ -103,11 +103,12 @@ internal sealed class Admission(
                 after with { Members = after.Members.SetItems(lost) }, force, ct, acceptsOutages, previewDigest);
         }
 
-        var assessment = impacts.Count + risks.Count == 0 ? null : new V1.Assessment
+        var caveats = Caveats.Of(before, plan);
+        var assessment = impacts.Count + risks.Count + caveats.Count == 0 ? null : new V1.Assessment
         {
             Impacts = { impacts },
             AcceptedRisks = { risks },
-            Warnings = { ImpactRule.Warnings(impacts) },
+            Warnings = { ImpactRule.Warnings(impacts), caveats },
         };
         return new Admitted([], plan, assessment) { Digest = digest };
     }

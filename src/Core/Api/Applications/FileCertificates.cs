@@ -37,7 +37,8 @@ internal sealed class FileCertificates(SecretVault vault, IQuorum quorum, Kernel
             var end = certificate.NotAfter.ToUniversalTime();
             var left = end - now.UtcDateTime;
             var isNear = left < NoticeMax && left < (end - certificate.NotBefore.ToUniversalTime()) * LateShare;
-            return isNear ? end.ToTimestamp() : null;
+            var endsBeforeNextLook = left < Interval;
+            return isNear || endsBeforeNextLook ? end.ToTimestamp() : null;
         }
         catch (CryptographicException)
         {

@@ -21,8 +21,8 @@ internal sealed class Reloader(
 
     /// <summary>Returns why its agent has failed; null if it has not.</summary>
     /// <exception cref="RpcException">It is refused, or no driver answers.</exception>
-    public Task<string?> RestartAsync(string instance, string reason, bool isOfCheck = false) => kernel.InvokeAsync(() =>
-        workers.Of(instance).RestartAloneAsync(
+    public Task<string?> RestartAsync(string instance, string reason, bool isOfCheck = false) =>
+        kernel.InvokeAsync(() => workers.Of(instance).RestartAloneAsync(
             OrderFor(instance, reason, restarts: true) with { IsOfCheck = isOfCheck }));
 
     private ReloadOrder OrderFor(string instance, string reason, bool restarts) => new(

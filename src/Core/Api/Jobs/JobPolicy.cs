@@ -34,9 +34,11 @@ internal static class JobPolicy
         {
             null or { WorkCase: JobSpec.WorkOneofCase.None } =>
                 "spec: none: expected patch, rebalance, destroy_volume, replace_disk, resolve_pool, repair_array, "
-                + "revert_guest, restart_database or delete_database",
+                + "revert_guest, restart_database, restore_database or delete_database",
             { PhaseTimeout: { Seconds: < 0 or > TimeoutSecondsMax } or { Nanos: < 0 or > 999_999_999 } } =>
                 $"spec.phase_timeout: '{spec.PhaseTimeout.Seconds}s': expected 0s to 365 days",
+            { RestoreDatabase.To: { Seconds: < 0 or > uint.MaxValue } or { Nanos: < 0 or > 999_999_999 } } =>
+                "spec.restore_database.to: expected a time after 1970",
             { Patch.Command: [] or ["", ..] } => "spec.patch.command: none: expected a program and its arguments",
             { Rebalance.Moves: var moves } when moves.Any(move => move.Node.Length == 0) =>
                 "spec.rebalance.moves.node: none: expected a node for each move",
@@ -115,11 +117,11 @@ internal static class JobPolicy
 
     /// <summary>A host that leaves could have the only member that is not restarting.</summary>
     private static bool Disturbs(JobSpec mover, JobSpec restart) =>
-        SubjectOf(mover) is null && restart.RestartDatabase is not null;
+        SubjectOf(mover) is null && restart is { RestartDatabase: not null } or { RestoreDatabase: not null };
 
     /// <summary>Null for the jobs that move services, which concern the whole cluster.</summary>
     private static string? SubjectOf(JobSpec spec) =>
         spec.DestroyVolume?.Volume ?? spec.ReplaceDisk?.Pool ?? spec.RepairArray?.Resource
         ?? spec.RevertGuest?.Guest ?? spec.ResolvePool?.Pool ?? spec.RestartDatabase?.Database
-        ?? spec.DeleteDatabase?.Database;
+        ?? spec.DeleteDatabase?.Database ?? spec.RestoreDatabase?.Database;
 }

@@ -17,6 +17,8 @@ internal sealed class DeleteDatabaseSteps(Job job, JobCalls calls) : JobSteps
     protected override async Task<JobStep> TakeAsync()
     {
         var parts = PostgresObjects.Find(Name, await calls.ListAsync());
+        // Clients may have pinned the certificate, and it is needed again with the data.
+        parts.RemoveAll(one => one.Secret is not null && one.Name() == PostgresObjects.TlsOf(Name));
         var created = parts.Find(one => one.Resource?.Agent == Databases.GatewayAgent)?.Metadata.Created;
         return job.Phase switch
         {

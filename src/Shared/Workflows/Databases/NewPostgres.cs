@@ -42,7 +42,15 @@ internal static class NewPostgres
             throw Mistakes.Invalid("port", $"{recipe.Port}", $"{kept}, since an adopted database keeps its port");
         }
 
-        settings = settings with { Id = $"{Guid.NewGuid()}", Origin = origin, Port = origin?.Port ?? settings.Port };
+        await (recipe.Backup.Length > 0 ? hosts.RequireRepositoryAsync("backup", recipe.Backup) : Task.CompletedTask);
+        settings = settings with
+        {
+            Id = $"{Guid.NewGuid()}",
+            Origin = origin,
+            Port = origin?.Port ?? settings.Port,
+            Backup = recipe.Backup,
+            Locale = hosts.Locales is [var common] ? common : PostgresHosts.LocaleDefault,
+        };
         RequireFree(settings, gateways);
 
         var objects = PostgresObjects.Of(settings, address, newPassword);
@@ -51,6 +59,17 @@ internal static class NewPostgres
         NewNames.Require(all, objects);
         await ExistingDatabases.RequireNoneAsync(settings, recipe.HasPort, all, cluster, cancellation);
         List<string> notes = [.. hosts.Missing.Select(one => $"{one}. Install it first."), .. origin?.Notes ?? []];
+        if (origin is not null && recipe.Backup.Length > 0)
+        {
+            notes.Add("The cluster's backups replace any archive_command that it has had.");
+        }
+
+        if (origin is null && hosts.Locales.Count > 1)
+        {
+            var own = string.Join(" and ", hosts.Locales);
+            notes.Add($"Its hosts have the locales {own}, so it gets {settings.Locale}.");
+        }
+
         if (origin is not null && settings.Clients.Count > 0)
         {
             notes.Add("Its earlier access rules stay, and come before those for the clients that you have named."

@@ -11,6 +11,12 @@ internal sealed record PatroniSettings(
     /// <summary>The data that it begins with; null for an empty database.</summary>
     public PostgresOrigin? Origin { get; init; }
 
+    /// <summary>The directory for its backups; empty for none.</summary>
+    public string Backup { get; init; } = "";
+
+    /// <summary>The locale of new data, which all its hosts have.</summary>
+    public string Locale { get; init; } = PostgresHosts.LocaleDefault;
+
     /// <summary>Whether the cluster provides the certificate.</summary>
     public bool HasTls => Origin is not { HasCertificate: true };
 
@@ -29,9 +35,9 @@ internal sealed record PatroniSettings(
         etcd3: { host: "127.0.0.1:{{GatewayPort}}" }
         # The host's watchdog belongs to the cluster.
         watchdog: { mode: "off" }
-        # Read only for a new database; afterwards use patronictl edit-config.
+        # Read only for a new database; afterwards change the File {{Name}}-settings.
         bootstrap:
-          initdb: [data-checksums, encoding: UTF8]
+          initdb: [data-checksums, encoding: UTF8, locale: {{Quoted(Locale)}}]
           dcs:
             # The store of two hosts pauses until a lost host is fenced; the primary waits retry_timeout for it.
             ttl: 45
@@ -40,6 +46,7 @@ internal sealed record PatroniSettings(
             # While the store pauses, the primary continues if it reaches every other member.
             failsafe_mode: true
             synchronous_mode: true
+            ignore_slots: [type: logical, type: physical]
             postgresql:
               use_pg_rewind: true
               remove_data_directory_on_rewind_failure: true
@@ -50,7 +57,7 @@ internal sealed record PatroniSettings(
           use_unix_socket_repl: true
           {{string.Join("\n  ", [.. Section("pg_hba", AccessRules), .. Section("pg_ident", Origin?.UserMaps ?? [])])}}
 
-        """;
+        """ + Origin?.AddedSettings;
 
     private IEnumerable<string> OwnSettings => new[]
     {

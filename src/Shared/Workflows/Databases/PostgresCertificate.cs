@@ -14,7 +14,8 @@ internal static class PostgresCertificate
     public static string Create(string name, string address, DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
+        // Before version 15, libpq finds an address only there.
+        var request = new CertificateRequest($"CN={address}, OU={name}", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Parse(address));
         request.CertificateExtensions.Add(names.Build());

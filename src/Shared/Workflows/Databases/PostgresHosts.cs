@@ -5,6 +5,11 @@ namespace Microkernel.Workflows;
 /// <summary>Asks the hosts of a new database what they lack for it, and which data they have.</summary>
 internal sealed class PostgresHosts(string name, List<string> nodes, IClusterReader cluster, CancellationToken ct)
 {
+    public const string LocaleDefault = "C.UTF-8";
+
+    /// <summary>The default locales of the hosts; a new database takes it only if they have the same.</summary>
+    public List<string> Locales { get; private set; } = [];
+
     /// <summary>What the hosts lack. A script may install it after it has declared the database.</summary>
     public List<string> Missing { get; private set; } = [];
 
@@ -20,12 +25,15 @@ internal sealed class PostgresHosts(string name, List<string> nodes, IClusterRea
         }
 
         var hosts = await AskAllAsync(_ => []);
+        Locales = [.. hosts.Values.Select(host => host.Traits.GetValueOrDefault("locale", LocaleDefault)).Distinct()];
         var holder = nodes.Find(node => hosts[node].Traits.ContainsKey("version"));
         if (adopt.Length == 0)
         {
             return holder is null ? null : Read(hosts[holder], hosts) with
             {
                 Notes = [$"{name} continues with the data that it has left on the hosts. The newest copy leads."],
+                AddedSettings = string.Concat(Lines(hosts[holder], "own_postgresql").Select(line => $"  {line}\n"))
+                    + hosts[holder].Traits.GetValueOrDefault("own_settings"),
             };
         }
 
@@ -47,6 +55,20 @@ internal sealed class PostgresHosts(string name, List<string> nodes, IClusterRea
             Port = int.TryParse(port, out var number) ? number : null,
             Notes = [.. Lines(found, "notes").Select(note => $"{source}: {note}")],
         };
+    }
+
+    /// <exception cref="MistakeException">A host could not keep backups there.</exception>
+    public async Task RequireRepositoryAsync(string field, string directory)
+    {
+        if (!ContainerData.IsPlainPath(directory))
+        {
+            throw Mistakes.Invalid(field, directory, "an absolute path without blanks or special characters");
+        }
+
+        foreach (var node in nodes)
+        {
+            await AskAsync(node, [$"backup={directory}"], field);
+        }
     }
 
     private static PostgresOrigin Read(HostFact data, Dictionary<string, HostFact> hosts)
@@ -84,7 +106,7 @@ internal sealed class PostgresHosts(string name, List<string> nodes, IClusterRea
         }
     }
 
-    private async Task<HostFact> AskAsync(string node, string[] arguments)
+    private async Task<HostFact> AskAsync(string node, string[] arguments, string field = "adopt")
     {
         var question = new HostQuestion
         {
@@ -94,7 +116,7 @@ internal sealed class PostgresHosts(string name, List<string> nodes, IClusterRea
         };
         var fact = await ExistingDatabases.AskAsync(node, question, cluster, ct);
         return fact.Traits.TryGetValue("objection", out var objection)
-            ? throw Mistakes.Refused("adopt", $"{node}: {objection}", "Nothing was changed. Fix that and repeat.")
+            ? throw Mistakes.Refused(field, $"{node}: {objection}", "Nothing was changed. Fix that and repeat.")
             : fact;
     }
 }

@@ -12,10 +12,11 @@ public static class PostgresObjects
     internal static List<V1.Object> Of(PatroniSettings settings, ResourceSpec address, Func<string> newPassword)
     {
         var name = settings.Name;
+        var backups = settings.Backup.Length > 0 ? PostgresBackups.Of(name, settings.Backup, $"{settings.Port}") : [];
         var files = Files(settings);
         var patroni = StorageObjects.Resource($"{name}-patroni", $"systemd:microkernel-patroni@{name}", []);
         patroni.Resource.Clone_ = new();
-        patroni.Resource.Files.Add(files.Select(file => file.Name()));
+        patroni.Resource.Files.Add(files.Concat(backups).Where(one => one.File is not null).Select(one => one.Name()));
         patroni.Metadata.Annotations["files/reloads"] = "true";
         var ip = new V1.Object { Metadata = new() { Name = $"{name}-ip" }, Resource = address };
         var secret = new SecretSpec { Values = { Passwords.ToDictionary(key => key, _ => newPassword()) } };
@@ -25,6 +26,7 @@ public static class PostgresObjects
             .. settings.Hosts.Select(host => StorageObjects.OnlyOn(name, host.Node)),
             .. settings.Hosts.Select(host => StorageObjects.OnlyOn(patroni.Name(), host.Node)),
             .. Constraints(name, patroni.Name(), ip.Name()),
+            .. backups,
         ];
         objects.ForEach(made => made.Metadata.Labels[Databases.Label] = name);
         if (settings.HasTls)
@@ -44,7 +46,14 @@ public static class PostgresObjects
             || (one.Secret is not null && (one.Name() == SecretOf(name) || one.Name() == TlsOf(name)))),
     ];
 
-    private static string TlsOf(string name) => $"{name}-tls";
+    internal static List<string> HostsOf(string name, IEnumerable<V1.Object> parts) =>
+    [
+        .. from one in parts
+           where one.Location is { Discovery: ResourceDiscovery.Exclusive } && one.Location.Resource == name
+           select one.Location.Node,
+    ];
+
+    internal static string TlsOf(string name) => $"{name}-tls";
 
     private static string SecretOf(string name) => $"{name}-passwords";
 

@@ -14,6 +14,9 @@ internal sealed record PostgresOrigin(List<string> AccessRules, List<string> Use
     /// <summary>Its major version, if a host would otherwise choose a later one for its copy.</summary>
     public string? Version { get; init; }
 
+    /// <summary>Lines that were added to its earlier File: those of the section postgresql, then the others.</summary>
+    public string AddedSettings { get; init; } = "";
+
     /// <summary>The port of an adopted database.</summary>
     public int? Port { get; init; }
 

@@ -70,9 +70,9 @@ public abstract class JobCalls
     internal Task StartCommandAsync(StartHostCommandRequest request) =>
         ChangeAsync((core, options) => Drills(core).StartHostCommandAsync(request, options));
 
-    /// <summary>Reads the state of a command, without its output.</summary>
-    internal Task<GetHostCommandResponse> CommandAsync(string node, string id) => ReadAsync((core, options) =>
-        Drills(core).GetHostCommandAsync(new() { Node = node, Id = id, Offset = 1L << 40 }, options));
+    /// <summary>Reads the state of a command, by default without its output.</summary>
+    internal Task<GetHostCommandResponse> CommandAsync(string node, string id, long offset = 1L << 40) => ReadAsync(
+        (core, options) => Drills(core).GetHostCommandAsync(new() { Node = node, Id = id, Offset = offset }, options));
 
     private static OperationService.OperationServiceClient Operations(CallInvoker core) => new(core);
 

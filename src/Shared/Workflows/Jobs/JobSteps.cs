@@ -24,6 +24,7 @@ internal abstract class JobSteps
         JobSpec.WorkOneofCase.RevertGuest => new RevertGuestSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.RestartDatabase => new RestartDatabaseSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.DeleteDatabase => new DeleteDatabaseSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.RestoreDatabase => new RestoreDatabaseSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.ResolvePool => new ResolvePoolSteps(job, calls).TakeAsync(),
         _ => Task.FromResult(Unknown),
     };

@@ -53,10 +53,11 @@ internal static class HostHealth
 
         foreach (var resource in snapshot.Status.Resources.Where(one => !snapshot.Ignores(one.Name, "all")))
         {
-            foreach (var obstacle in resource.Obstacles.Where(one => one.Code == "MK-GUEST-HOST"))
+            var lacks = resource.Obstacles.Where(one => one.Code is "MK-GUEST-HOST" or "MK-POSTGRES-HOSTS");
+            foreach (var obstacle in lacks)
             {
                 yield return Finding.Of(DrillWeight.Obstacle, DrillCheck.Host, "Resource", resource.Name,
-                    $"{resource.Name} would not start on {obstacle.Node}: {obstacle.Reason}",
+                    $"{resource.Name} would not work on {obstacle.Node}: {obstacle.Reason}",
                     $"Give {obstacle.Node} what it lacks.");
             }
 

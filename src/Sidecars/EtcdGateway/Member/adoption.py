@@ -10,6 +10,7 @@ from shutil import chown
 
 from debian_cluster import PATRONIS, DebianCluster
 from postgres import Failure, run
+from slots import IGNORED
 
 STEP_SECONDS = 100
 
@@ -48,7 +49,7 @@ def files_for(old, settings):
         parameters.pop(line["name"], None)
         if line["name"] in PATRONIS:
             parameters[line["name"]] = old.settings[line["name"]]
-    dynamic["ignore_slots"] = [{"name": name} for name in old.slots()]
+    dynamic["ignore_slots"] = IGNORED
     return {
         "postgresql.base.conf": old.portable_settings(),
         "postgresql.conf": "include 'postgresql.base.conf'\n",

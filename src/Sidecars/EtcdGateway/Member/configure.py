@@ -5,6 +5,7 @@ usage: python3 configure.py NAME start|reload
 import contextlib
 import json
 import os
+import shlex
 import shutil
 import signal
 import socket
@@ -21,12 +22,14 @@ import adoption
 import first_start
 import last_stop
 from postgres import VERSIONS, Failure, installed_versions, missing_packages, version_of
+from repository import Repository
 from store import Store, StoreError
 
 LAST_USABLE = Path("/var/lib/microkernel/patroni")
 RUN = Path("/run/patroni")
 GUARD = Path(__file__).with_name("guarded-postgres")
 NEW_TIMELINE = Path(__file__).with_name("new_timeline.py")
+BOUNDED_STOP = Path(__file__).with_name("bounded_stop.py")
 STORE_TRIES = 10
 
 
@@ -77,13 +80,18 @@ def complete(settings, cluster, folder):
     version = str(cluster.get("version", ""))
     postgres["bin_dir"] = postgres.get("bin_dir") or programs(Path(postgres["data_dir"]), version)
     postgres["bin_name"] = {key: str(value) for key, value in (postgres.get("bin_name") or {}).items()}
-    accounts = {"superuser": account("postgres", "superuser"), "replication": account("replication", "replication")}
-    if cluster.get("existing_data"):
-        accounts = {"superuser": {"username": "postgres"}, "rewind": account("patroni_rewind", "superuser"),
-                    "replication": account("patroni_replication", "replication")}
+    is_new = not cluster.get("existing_data")
+    accounts = {"superuser": account("postgres", "superuser") if is_new else {"username": "postgres"},
+                "replication": account("replication" if is_new else "patroni_replication", "replication"),
+                "rewind": account("patroni_rewind", "superuser")}
     for key, credentials in accounts.items():
         postgres.setdefault("authentication", {}).setdefault(key, {}).update(credentials)
     postgres["pre_promote"] = f"python3 -BEs {NEW_TIMELINE} {RUN / folder.name}.yml {postgres.get('pre_promote') or ''}"
+    bound = ["python3", "-BEs", str(BOUNDED_STOP), postgres["data_dir"], accounts["replication"]["username"]]
+    postgres["before_stop"] = f"{shlex.join(bound)} {postgres.get('before_stop') or ''}"
+    repository = Repository(folder.name)
+    if repository.settings.exists():
+        postgres["parameters"] = {**repository.parameters, **postgres.get("parameters", {})}
     if cluster.get("tls"):
         pem = str(RUN / f"{folder.name}.pem")
         postgres["parameters"] = {"ssl": "on", "ssl_cert_file": pem, "ssl_key_file": pem,
@@ -139,6 +147,23 @@ def read_usable(folder):
     else:
         remember(text, last)
     return settings
+
+
+def admit_members(settings):
+    """A host may send from another of its addresses, as while it has a service's."""
+    postgres = settings["postgresql"]
+    replication, rewind = (postgres["authentication"][key]["username"] for key in ("replication", "rewind"))
+    hosts = [f"{address}/{128 if ':' in address else 32}" for address in settings["microkernel"]["hosts"].values()]
+    own = [f"hostssl {who} {where} scram-sha-256"
+           for who in (f"replication {replication}", f"postgres {rewind}") for where in [*hosts, "samenet"]]
+    if postgres.get("pg_hba"):
+        postgres["pg_hba"] = [*(rule for rule in own if rule not in postgres["pg_hba"]), *postgres["pg_hba"]]
+
+
+def begin_with_declared(settings, folder):
+    """A database that is rebuilt from its manifests would otherwise need a restart. The gateway reports a mistake."""
+    with contextlib.suppress(FileNotFoundError, yaml.YAMLError, KeyError, TypeError):
+        settings["bootstrap"]["dcs"].update({**yaml.safe_load((folder / "settings.yml").read_text())})
 
 
 def install_certificate(settings, folder):
@@ -218,6 +243,8 @@ def main(name, occasion):
         print(f"This host lacks {package}.", file=sys.stderr)
     try:
         settings = read_usable(folder)
+        admit_members(settings)
+        begin_with_declared(settings, folder)
         if settings["microkernel"].get("tls"):
             install_certificate(settings, folder)
         if occasion == "start":

@@ -4,7 +4,7 @@ import os
 import re
 from pathlib import Path
 
-from postgres import HOME, VERSIONS, Failure, Server, rules_in, run
+from postgres import HOME, UNLOGGED, VERSIONS, Failure, Server, rules_in, run
 
 # Patroni gives these on the command line, and takes them only from its own settings.
 PATRONIS = """max_connections max_wal_senders max_prepared_transactions max_locks_per_transaction wal_level
@@ -96,13 +96,15 @@ class DebianCluster:
                 yield f"The other hosts need {row['path']} as an empty folder of postgres, for a tablespace."
         if self.settings["archive_mode"] != "off":
             yield "Its WAL archiving has to work on the other hosts too."
-        if self.slots():
-            yield f"Its replication slots ({', '.join(self.slots())}) are kept, but do not follow a failover."
+        if unlogged := self.unlogged():
+            yield (f"The adoption and each switchover empty its unlogged tables: {', '.join(unlogged)}. "
+                   f"To keep one, run ALTER TABLE ... SET LOGGED first.")
         if self.settings["fsync"] == "off" or self.settings["synchronous_commit"] in ("off", "local"):
             yield "With its settings of fsync and synchronous_commit, a failover can lose acknowledged writes."
 
-    def slots(self):
-        return [row["slot_name"] for row in self.server.rows("select slot_name from pg_replication_slots")]
+    def unlogged(self):
+        databases = self.server.rows("select datname from pg_database where datallowconn")
+        return [row["name"] for one in databases for row in self.server.rows(UNLOGGED, one["datname"])]
 
     def replaced_tls(self):
         return [] if self.has_certificate else ["ssl", "ssl_cert_file", "ssl_key_file"]

@@ -1,4 +1,5 @@
 """What the keeper and the start of a member decide. No I/O."""
+import re
 from dataclasses import dataclass
 
 MB = 1 << 20
@@ -33,20 +34,37 @@ def must_drop_slot(slot, disk):
     return disk.level != "ok" or slot["kept"] > (disk.used + disk.free) / 4
 
 
+def must_drop_users_slot(kept, is_active, disk):
+    """Nothing brings such a slot back, so it goes later than a member's."""
+    is_endangered = disk.level in ("scarce", "full") and kept >= 64 * MB
+    return is_endangered or (not is_active and kept > (disk.used + disk.free) / 4)
+
+
+def slot_of(node):
+    """As Patroni names it."""
+    return re.sub(r"[^a-z0-9_]", "_", node.lower())[:63]
+
+
+def is_held(node, keys):
+    """Whether an administrator has told Patroni or the cluster to leave this member alone."""
+    return bool(keys.read("config").get("pause") or keys.text(f"maintenance/{node}"))
+
+
 def complete_copies(keys):
     """The members that Patroni counts on for every acknowledged write."""
     sync = keys.read("sync")
     return {name.lower() for name in [sync.get("leader"), *(sync.get("sync_standby") or "").split(",")] if name}
 
 
-def may_be_replaced(node, keys):
+def may_be_replaced(node, keys, is_damaged=False):
     """Whether a healthy primary has every acknowledged write, so that this node's copy is not needed."""
     leader = keys.text("leader")
     primary, keeper = keys.read(f"members/{leader}"), keys.read(f"keepers/{leader}")
-    return (leader != node and not keys.read("config").get("pause") and not keys.read("failover")
+    is_spare = not keeper.get("damage") if is_damaged else node.lower() not in complete_copies(keys)
+    return (leader != node and not is_held(node, keys) and not keys.read("failover")
             and primary.get("state") == "running" and primary.get("role") in ("primary", "master")
             and keeper.get("disk") != "full" and not keeper.get("silent")
-            and node.lower() not in complete_copies(keys) and keys.read("sync").get("leader") in (leader, None))
+            and is_spare and keys.read("sync").get("leader") in (leader, None))
 
 
 def is_outdated(request, keys):
@@ -62,15 +80,17 @@ def has_missed_wal(copy, primary):
             and copy["next"] < primary["position"] and copy["next"] // size not in segments)
 
 
-def newest(copies):
-    """Returns the node whose copy has everything; None if the copies do not tell, or are of different databases."""
+def newest(copies, is_reset=False):
+    """Returns the node whose copy has everything; None if the copies do not tell, or are of different databases.
+
+    A missing copy may have led after all the others, unless a person has put the data in place and reset the database.
+    """
     present = {node: copy for node, copy in copies.items() if copy}
     if len({copy["system"] for copy in present.values()}) != 1:
         return None
     # A primary that has crashed has written more than its last checkpoint shows.
     best = max(sorted(present), key=lambda node: [present[node][fact] for fact in ("timeline", "led", "position")])
-    # If it is a replica's, the primary's copy may be the one that is missing.
-    return best if present[best]["led"] or len(present) == len(copies) else None
+    return best if (is_reset and present[best]["led"]) or len(present) == len(copies) else None
 
 
 def has_gone_back(copy, earlier):

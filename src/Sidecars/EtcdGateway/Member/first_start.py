@@ -44,12 +44,12 @@ def prepare(settings, store):
     copies = {host: keys.read(f"copies/{host}") for host in own["hosts"]}
     if not any(copies.values()) and not own.get("existing_data"):
         return store.change(store.delete("leader"), unless_changed=["leader"], since=keys)
-    leader = newest(copies)
+    leader = newest(copies, is_reset="reset" in keys.pairs)
     return leader is None or elect(leader, store, keys)
 
 
 def elect(node, store, keys):
     """A leader key without a lease waits for that member, and "sync" keeps the others out if it fails to start."""
-    announced = [store.delete(name) for name in keys.pairs if name.startswith("copies/")]
+    announced = [store.delete(name) for name in keys.pairs if name.startswith("copies/") or name == "reset"]
     return store.change(store.put("leader", node), store.put("sync", {"leader": node}), *announced,
                         unless_changed=["initialize", "leader"], since=keys)

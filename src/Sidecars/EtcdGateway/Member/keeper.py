@@ -2,39 +2,67 @@
 
 usage: python3 keeper.py NAME
 """
-import re
+import json
+import os
+import signal
 import subprocess
 import sys
 import time
 from pathlib import Path
 
+import last_stop
 import processes
 import roles
-from decisions import Streak, is_outdated, must_drop_slot
+import slots
+from backup import Backups
+from damage import BAD_PAGE, Damage
+from decisions import Streak, complete_copies, is_held, is_outdated, may_be_replaced, must_drop_slot
 from member import Member
+from needs import Needs
 from postgres import Failure
 from recopy import Recopy
 from store import Keys, StoreError
 
 LOOK_SECONDS = 5
 SILENT_LOOKS, HUNG_LOOKS = 3, 6
-# Patroni would drop the slot of an absent member after 30 minutes. The keeper limits its WAL instead.
+NAMES_MAX = 20
+DROP_REPORT_SECONDS = 86400
+# Patroni would drop the slot of an absent member after 30 minutes, and a user's at once. The keeper limits their WAL.
 SLOT_SECONDS = 10 * 365 * 86400
-FACTS = """select is_replica, (here - '0/0')::bigint as position,
+FACTS = f"""select is_replica, (here - '0/0')::bigint as position,
         (select pid from pg_stat_wal_receiver where status = 'streaming') as receiver,
         (select string_agg(name, ', ' order by name) from pg_settings where pending_restart) as pending,
         array(select json_build_object(
                 'name', slot_name, 'active', active, 'lost', restart_lsn is null, 'kept', here - restart_lsn,
                 'synchronous', coalesce(sync_state in ('sync', 'quorum'), false))
             from pg_replication_slots left join pg_stat_replication on pid = active_pid
-            where slot_type = 'physical') as slots
-    from pg_is_in_recovery() is_replica,
+            where slot_type = 'physical') as slots,
+        {slots.ALL} as all_slots,
+        current_setting('hot_standby_feedback')::bool as has_feedback,
+        current_setting('synchronized_standby_slots', true) as awaited,
+        current_setting('wal_level') = 'logical'
+            and (select count(*) from pg_replication_slots) < current_setting('max_replication_slots')::int
+            as takes_logical_slot,
+        system_identifier::text as system, bytes_per_wal_segment as segment_size,
+        case when is_replica then 0 else ('x' || left(pg_walfile_name(here), 8))::bit(32)::int end as timeline,
+        extract(epoch from pg_postmaster_start_time())::bigint as started,
+        array(select datname from pg_database where datallowconn and not datistemplate and datconnlimit <> -2)
+            as databases,
+        array(select unnest(array[datcollate::text, datctype::text]) from pg_database
+            union select reset_val from pg_settings where name like 'lc\\_%') as locales,
+        (select json_object_agg(rolname, rolpassword) from pg_authid where rolcanlogin and rolconnlimit = -1
+            and coalesce(rolvaliduntil, 'infinity') = 'infinity' and (rolreplication or rolname = 'patroni_rewind'))
+            as verifiers,
+        data_page_checksum_version > 0 as has_checksums,
+        (select coalesce(sum(checksum_failures), 0) from pg_stat_database
+            where checksum_last_failure > now() - interval '1 day') as bad_pages,
+        current_setting('archive_mode') <> 'off' as archives,
+        exists(select from pg_ls_archive_statusdir(), pg_stat_archiver
+            where name like '%.ready' and not is_replica and current_setting('archive_mode') <> 'off'
+                and greatest(modification, last_archived_time) < now() - case
+                    when last_failed_time > modification then interval '30 s' else interval '5 min' end) as unarchived
+    from pg_is_in_recovery() is_replica, pg_control_system(), pg_control_init(),
         lateral (select case when is_replica then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end) now (here)"""
-
-
-def slot_of(node):
-    """As Patroni names it."""
-    return re.sub(r"[^a-z0-9_]", "_", node.lower())[:63]
 
 
 class Keeper:
@@ -43,20 +71,31 @@ class Keeper:
         self.keys = Keys({})
         self.facts = None
         self.silence, self.standstill, self.recopy = Streak(), Streak(), Recopy()
+        self.needs, self.damage, self.backups, self.copies = Needs(), Damage(), Backups(), slots.Copies()
+        self.patroni_standstill = Streak()
         self.restart_begun = self.restart_done = self.with_roles = None
-        self.complaints = {}
+        self.complaints, self.dropped_at = {}, {}
 
     @property
     def is_primary(self):
         return bool(self.facts) and not self.facts["is_replica"]
 
+    @property
+    def users_slots(self):
+        return slots.of_users(self.facts["all_slots"] if self.facts else [], self.member, self.keys)
+
+    @property
+    def primary_report(self):
+        return self.keys.read(f"keepers/{self.keys.text('leader')}")
+
     def look(self):
         if self.member.path.read_text() != self.member.text:
             self.member = Member(self.member.path)
         self.attempt(self.ask_server)
-        chores = [self.end_hang, self.limit_slots, self.provide_roles]
+        chores = [self.end_hang, self.limit_slots, self.provide_roles, self.examine]
         if self.attempt(self.read_keys):
-            chores += [self.restart, self.report, self.keep_slots, self.copy_again]
+            chores += [self.end_hang_of_patroni, self.leave_mark, self.restart, self.report, self.keep_slots,
+                       self.copy_slots, self.copy_again]
         for chore in chores:
             self.attempt(chore)
 
@@ -65,7 +104,7 @@ class Keeper:
         complaint = None
         try:
             chore()
-        except (Failure, StoreError, OSError, subprocess.TimeoutExpired) as failure:
+        except (Failure, StoreError, OSError, ValueError, subprocess.TimeoutExpired) as failure:
             complaint = f"{chore.__name__}: {failure}"
             if complaint != self.complaints.get(chore):
                 print(complaint)
@@ -90,38 +129,71 @@ class Keeper:
         postmaster = processes.postmaster_of(self.member.data)
         # A stop that arrives just after a crash, as on a full disk, can wait for an idle checkpointer forever.
         suspect = postmaster if self.silence.length else processes.last_of_shutdown(self.member.data)
-        is_watched = postmaster and not self.keys.read("config").get("pause")
+        is_watched = postmaster and not is_held(self.member.node, self.keys)
         looks = self.standstill.add(processes.standstill_of(suspect) if is_watched else None)
         if looks >= (HUNG_LOOKS if self.silence.length else SILENT_LOOKS):
             print("PostgreSQL neither serves nor runs, so it is killed.")
             processes.kill(postmaster)
 
+    def end_hang_of_patroni(self):
+        """When its lease ends, the cluster would restart PostgreSQL too, although no replica could take over."""
+        node, config = self.member.node, self.keys.read("config")
+        is_alone = self.is_primary and complete_copies(self.keys) == {node.lower()} and not is_held(node, self.keys)
+        patroni = processes.patroni_of(self.member.settings["scope"]) if is_alone else None
+        looks = self.patroni_standstill.add(processes.standstill_of(patroni) if patroni else None)
+        if (looks - 1) * LOOK_SECONDS > float(config.get("loop_wait", 10)) + float(config.get("retry_timeout", 10)):
+            print("Patroni hangs, so it is restarted. PostgreSQL keeps running.")
+            for request in signal.SIGUSR1, signal.SIGCONT:
+                os.kill(patroni, request)
+
     def limit_slots(self):
-        names = {*map(slot_of, self.member.settings["microkernel"]["hosts"]),
-                 *self.keys.read("status").get("retain_slots", [])}
-        for slot in self.facts["slots"] if self.facts else []:
-            if slot["name"] in names and must_drop_slot(slot, self.member.disk()):
-                print(f"The WAL for {slot['name']} is no longer kept, to protect the disk.")
-                self.member.server.execute(f"""
-                    select pg_terminate_backend(active_pid), pg_sleep(1) from pg_replication_slots
-                        where slot_name = '{slot["name"]}' and active;
-                    select pg_drop_replication_slot('{slot["name"]}');
-                    checkpoint""", timeout=30)
+        if not self.facts:
+            return
+        names, disk = slots.of_members(self.member, self.keys), self.member.disk(of_wal=True)
+        spent = [slot["name"] for slot in self.facts["slots"] if slot["name"] in names and must_drop_slot(slot, disk)]
+        for name in spent:
+            print(f"The WAL for {name} is no longer kept, to protect the disk.")
+            slots.drop(self.member, name)
+        if not spent:
+            dropped = slots.limit(self.member, self.users_slots, self.facts["position"], disk)
+            self.dropped_at.update(dict.fromkeys(dropped, time.monotonic()))
 
     def keep_slots(self):
         config = self.keys.read("config")
-        if self.is_primary and config and "member_slots_ttl" not in config:
-            self.member.patronictl("edit-config", "--quiet", f"--set=member_slots_ttl={SLOT_SECONDS}")
+        wanted = {"member_slots_ttl": config.get("member_slots_ttl", SLOT_SECONDS), "ignore_slots": slots.IGNORED}
+        if self.is_primary and config and not wanted.items() <= config.items():
+            self.member.patronictl(
+                "edit-config", "--quiet", *(f"--set={name}={json.dumps(value)}" for name, value in wanted.items()))
+        if self.facts:
+            slots.tune(self.member, self.keys, self.facts, self.users_slots)
+
+    def copy_slots(self):
+        if self.facts and self.facts["receiver"] and (self.users_slots or self.primary_report.get("slots")):
+            self.copies.follow(self.member, self.keys, self.facts, self.users_slots)
 
     def provide_roles(self):
+        """Patroni creates them in a new database, and would fail if they changed meanwhile."""
         member = self.member
-        is_due = member.settings["microkernel"].get("existing_data") and self.with_roles != member.accounts
-        if self.is_primary and is_due:
+        is_settled = member.settings["microkernel"].get("existing_data") or self.keys.text("initialize")
+        if self.is_primary and is_settled and (
+                self.with_roles != member.accounts or not roles.are_usable(member, self.facts["verifiers"] or {})):
             roles.provide(member)
             self.with_roles = member.accounts
 
+    def examine(self):
+        for watch in [self.needs, self.damage, self.backups] if self.facts else []:
+            watch.look(self.member, self.facts)
+
+    def leave_mark(self):
+        if self.facts:
+            last_stop.leave_mark(self.member, self.keys, self.facts)
+
     def copy_again(self):
-        self.recopy.look(self.member, self.keys, self.facts)
+        member = self.member
+        self.recopy.look(member, self.keys, self.facts)
+        is_damaged = self.facts and self.facts["is_replica"] and self.damage.findings(member, self.facts)
+        if is_damaged and may_be_replaced(member.node, self.keys, is_damaged=True):
+            self.recopy.replace(member, is_usable=True, is_damaged=True)
 
     def restart(self):
         """Carries out this member's part of `mkctl restart`."""
@@ -150,9 +222,26 @@ class Keeper:
         node, store = self.member.node, self.member.store
         name, lease = f"keepers/{node}", self.keys.lease(f"members/{node}")
         report = {"disk": self.member.disk().level, "silent": self.silence.length >= SILENT_LOOKS,
-                  "pending": self.facts and self.facts["pending"] or "", "restarted": self.restart_done}
+                  "pending": self.facts and self.facts["pending"] or "", "restarted": self.restart_done,
+                  **self.findings()}
         if lease and (self.keys.read(name), self.keys.lease(name)) != (report, lease):
             store.change(store.put(name, report, lease))
+
+    def findings(self):
+        member, facts, disk = self.member, self.facts, self.member.disk(of_wal=True)
+        own = self.users_slots
+        lists = {
+            "needs": self.needs.of_server, "lacks": self.needs.unmet(member, self.primary_report.get("needs", [])),
+            "reordered": self.needs.all("reordered"), "unlogged": self.needs.all("unlogged")[:NAMES_MAX],
+            "damage": self.damage.findings(member, facts) or [BAD_PAGE] * (self.backups.report.get("state") == "damaged"),
+            "unread": self.needs.unread(),
+            "dropped_slots": sorted(name for name, when in self.dropped_at.items()
+                                    if name not in own and time.monotonic() - when < DROP_REPORT_SECONDS),
+            "slots": sorted(own) if self.is_primary else self.copies.usable(member, facts, own),
+            "costly_slots": sorted(name for name, slot in own.items()
+                                   if slots.kept_by(slot, facts["position"]) > (disk.used + disk.free) / 8)}
+        found = {**lists, "backup": self.backups.report, "unarchived": facts and facts["unarchived"]}
+        return {name: value for name, value in found.items() if value}
 
 
 def main(name):

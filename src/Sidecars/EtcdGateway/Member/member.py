@@ -1,11 +1,12 @@
 """This host's member of a database, as /run/patroni/NAME.yml describes it."""
 import os
 from pathlib import Path
+from urllib.parse import urlsplit
 
 import yaml
 
 from decisions import Disk
-from postgres import Server, run
+from postgres import Failure, Server, run
 from store import Store
 
 
@@ -25,8 +26,14 @@ class Member:
     def patronictl(self, *words):
         return run("patronictl", "-c", self.path, *words, "--force", timeout=300)
 
-    def disk(self):
-        """The fullest of the file systems with its data, its WAL and its tablespaces."""
+    def primary(self, keys, account):
+        url = urlsplit(keys.read(f"members/{keys.text('leader')}").get("conn_url", ""))
+        if not url.hostname:
+            raise Failure("there is no primary")
+        return Server(self.programs, url.port, url.hostname, **account)
+
+    def disk(self, of_wal=False):
+        """The fullest of the file systems with its data, its WAL and its tablespaces; or that of its WAL."""
         def measure(folder):
             space = os.statvfs(folder)
             is_writable = not space.f_flag & os.ST_RDONLY and (space.f_favail > 0 or space.f_files == 0)
@@ -34,6 +41,8 @@ class Member:
 
         home = next(folder for folder in [self.data, *self.data.parents] if folder.exists())
         disks = [measure(folder) for folder in [home, *self.links()] if folder.exists()]
+        if of_wal and (self.data / "pg_wal").exists():
+            return measure(self.data / "pg_wal")
         return max(disks, key=lambda disk: ["ok", "low", "scarce", "full"].index(disk.level))
 
     def links(self):

@@ -6,6 +6,7 @@ PostgreSQL takes the first number that it has no history file for, so a stale co
 replaces. Patroni would then not rewind that primary, and make it the synchronous replica although it cannot follow.
 An empty history file keeps a number from being taken, and must stay, because replicas fetch each one.
 """
+import contextlib
 import subprocess
 import sys
 from pathlib import Path
@@ -26,11 +27,22 @@ def reserve(member):
         (wal / f"{number:08X}.history").touch(0o600)
 
 
+def end_readers(member):
+    """A query on the replica can hold up the replay of the last WAL, and with it the promotion."""
+    with contextlib.suppress(Failure, subprocess.TimeoutExpired):
+        member.server.execute("""select pg_terminate_backend(pid) from pg_stat_activity
+            where pg_last_wal_replay_lsn() < pg_last_wal_receive_lsn() and backend_type = 'client backend'
+                and xact_start is not null and pid <> pg_backend_pid() and application_name not like 'Patroni%'""",
+                              timeout=2)
+
+
 def main(settings, *other):
     if other and subprocess.call(other):
         sys.exit(1)
     try:
-        reserve(Member(Path(settings)))
+        member = Member(Path(settings))
+        reserve(member)
+        end_readers(member)
     except (Failure, StoreError, OSError, subprocess.TimeoutExpired) as failure:
         sys.exit(f"No timeline could be reserved, so Patroni has to try again: {failure}")
 

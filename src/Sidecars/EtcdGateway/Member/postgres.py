@@ -12,6 +12,12 @@ VERSIONS = Path("/usr/lib/postgresql")
 HOME = Path("/var/lib/postgresql/patroni")
 OF_A_PRIMARY = ["in production", "shutting down", "shut down", "in crash recovery"]
 
+UNLOGGED = """select current_database() || '.' || oid::regclass as name from pg_class
+    where relpersistence = 'u' and relkind = 'r' order by 1"""
+# Users may give a database or a role other defaults.
+OPTIONS = (r"-c search_path=pg_catalog -c statement_timeout=0 -c default_transaction_read_only=off -c role=none "
+           r"-c default_transaction_isolation=read\ committed")
+
 
 class Failure(Exception):
     """Its text is for the administrator."""
@@ -27,6 +33,12 @@ def missing_packages():
     return [f"the package {name}" for name, sign in found.items() if not sign]
 
 
+def has_locale(name):
+    """A child asks, because a process keeps the list of locales that it has first seen."""
+    asked = subprocess.run(["locale", "charmap"], env={"LC_ALL": name}, capture_output=True, check=False)
+    return not asked.stderr
+
+
 def version_of(data):
     return (data / "PG_VERSION").read_text().strip() if (data / "PG_VERSION").exists() else None
 
@@ -38,7 +50,7 @@ def run(*words, text="", timeout=60, **variables):
                                       "extra_groups": os.getgrouplist("postgres", user.pw_gid)}
     done = subprocess.run(
         words, input=text, capture_output=True, text=True, errors="replace", timeout=timeout, check=False, cwd="/",
-        env={"PATH": "/usr/bin:/bin", "LC_ALL": "C.UTF-8", "HOME": user.pw_dir, **variables}, **account)
+        env={"PATH": "/usr/local/bin:/usr/bin:/bin", "LC_ALL": "C.UTF-8", "HOME": user.pw_dir, **variables}, **account)
     if done.returncode:
         raise Failure(f"{Path(words[0]).name} has failed: {' '.join(done.stderr.split())[-400:]}")
     return done.stdout
@@ -50,7 +62,7 @@ class Server:
     def __init__(self, programs, port, host="", username="postgres", password="", sslmode="prefer", **_):
         self.psql = Path(programs, "psql")
         self.variables = {"PGHOST": host, "PGPORT": str(port), "PGUSER": username, "PGPASSWORD": password,
-                          "PGSSLMODE": sslmode, "PGAPPNAME": "microkernel", "PGOPTIONS": "-c search_path=pg_catalog"}
+                          "PGSSLMODE": sslmode, "PGAPPNAME": "microkernel", "PGOPTIONS": OPTIONS}
 
     def execute(self, commands, database="postgres", timeout=5):
         return run(self.psql, "-XAtqw", "-v", "ON_ERROR_STOP=1", text=commands, timeout=timeout,
@@ -63,8 +75,9 @@ class Server:
             return False
         return True
 
-    def rows(self, query, database="postgres"):
-        return json.loads(self.execute(f"select coalesce(json_agg(found), '[]') from ({query}) found", database))
+    def rows(self, query, database="postgres", timeout=5):
+        whole = f"select coalesce(json_agg(found), '[]') from ({query}) found"
+        return json.loads(self.execute(whole, database, timeout))
 
 
 def position_of(text):

@@ -26,6 +26,19 @@ def children_of(parent):
     return [int(name) for name in os.listdir("/proc") if name.isdigit() and status_of(name).get("PPid") == str(parent)]
 
 
+def descendants_of(parent):
+    return [one for child in children_of(parent) for one in [*descendants_of(child), child]]
+
+
+def patroni_of(name):
+    """Returns None unless kept-patroni would run it again."""
+    with contextlib.suppress(OSError, ValueError):
+        process = int(Path(f"/run/postgresql/{name}.patroni.pid").read_text())
+        if status_of(status_of(process).get("PPid")).get("Name") == "kept-patroni":
+            return process
+    return None
+
+
 def standstill_of(process):
     """Returns what stays the same as long as a process does not run; None if it works, or waits for a disk."""
     status = status_of(process)

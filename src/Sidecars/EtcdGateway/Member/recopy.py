@@ -1,7 +1,6 @@
-"""Has Patroni copy a replica again that can no longer catch up."""
+"""Has Patroni copy a replica again that is damaged or can no longer catch up."""
 import shutil
 import subprocess
-from urllib.parse import urlsplit
 
 import processes
 from decisions import Streak, has_missed_wal, may_be_replaced
@@ -38,8 +37,7 @@ class Recopy:
         progress = copy and (copy["next"], copy["position"], not facts and processes.recovery_of(member.data))
         if self.stuck.add([progress]) < STUCK_LOOKS or not any(member.data.glob("*")):
             return
-        account = member.accounts.get("rewind", member.accounts["superuser"])
-        primary, = self.primary_of(member, keys, account).rows(PRIMARY)
+        primary, = member.primary(keys, member.accounts["rewind"]).rows(PRIMARY)
         # Without pg_control, it is a copy that was interrupted.
         if copy is None or has_missed_wal(copy, primary) or (facts and self.has_former_password(member, keys)):
             self.stuck.add(None)
@@ -49,14 +47,9 @@ class Recopy:
         """Patroni logs in to a copy to see whether it needs a rewind, so it never rewinds this one."""
         account = member.accounts["replication"]
         return (not Server(member.programs, member.port, **account).admits_replication()
-                and self.primary_of(member, keys, account).admits_replication())
+                and member.primary(keys, account).admits_replication())
 
-    @staticmethod
-    def primary_of(member, keys, account):
-        url = urlsplit(keys.read(f"members/{keys.text('leader')}")["conn_url"])
-        return Server(member.programs, url.port, url.hostname, **account)
-
-    def replace(self, member, is_usable):
+    def replace(self, member, is_usable, is_damaged=False):
         """Hard links keep the stale copy, in case the primary is lost before the new one is complete."""
         spare, partial = self.spare_of(member), member.data.with_name(f"{member.data.name}.linking")
         if is_usable and not member.links():
@@ -66,8 +59,8 @@ class Recopy:
                 (partial / "postmaster.pid").unlink(missing_ok=True)
                 partial.rename(spare)
             shutil.rmtree(partial, ignore_errors=True)
-        if may_be_replaced(member.node, member.store.read()):
-            print("This replica cannot catch up, so it is copied again from the primary.")
+        if may_be_replaced(member.node, member.store.read(), is_damaged):
+            print(f"This replica {'is damaged' if is_damaged else 'cannot catch up'}, so it is copied again.")
             print(member.patronictl("reinit", member.settings["scope"], member.node))
 
     def tend_spare(self, member, keys, is_streaming, is_idle):

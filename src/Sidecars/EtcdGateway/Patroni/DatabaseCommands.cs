@@ -19,7 +19,7 @@ internal sealed class DatabaseCommands(GatewaySettings settings, CoreLink core, 
 
     /// <summary>Which copy leads, and which data the database has.</summary>
     private static readonly string[] OfData =
-        ["initialize", "sync", "failsafe", "failover", "status", "history", PatroniKeys.Copies];
+        ["initialize", "sync", "failsafe", "failover", "status", "history", "marks/", "stops/", PatroniKeys.Copies];
 
     /// <exception cref="ResourceActionException">It is refused.</exception>
     public async Task RunAsync(ResourceOperation order, CancellationToken ct)
@@ -34,7 +34,8 @@ internal sealed class DatabaseCommands(GatewaySettings settings, CoreLink core, 
         {
             Restart => RequestRestart(order.Node, order.Meta.GetValueOrDefault("id", "")),
             AcceptLoss => Promote(order.Node),
-            Reset => WhileStopped([.. OfData.Select(Delete), Put("leader", PatroniKeys.Undecided)]),
+            Reset => WhileStopped(
+                [.. OfData.Select(Delete), Put("leader", PatroniKeys.Undecided), Put("reset", "true")]),
             _ => WhileStopped([Delete("")]),
         };
         var leader = now.Leader ?? new KeyValue { Key = ByteString.CopyFromUtf8(settings.LeaderKeyOrDefault) };

@@ -55,6 +55,11 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
             return new("PostgreSQL does not answer", "its PostgreSQL does not answer new connections");
         }
 
+        if (keys.Leader != member && keys.FindingsOf(member, "damage") is [var damage, ..])
+        {
+            return new("damaged copy", $"its copy is damaged: {damage}");
+        }
+
         if (keys.Leader is null)
         {
             return new("waiting for a primary", "Patroni has yet to elect a primary");
@@ -76,7 +81,7 @@ internal sealed record MemberVerdict(string Detail, string? Flaw = null, bool Is
         if (keys.IsUndecided)
         {
             var flaw = keys.HostWithoutData is { } empty
-                ? $"its copy is a replica's and may be stale, and {empty} has no data"
+                ? $"its copy may be stale, and {empty} has no data"
                 : "its copy may be stale, and Patroni has to start on all hosts so that they can compare theirs";
             return new("comparing the copies", flaw) { Code = StaleCode };
         }

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Microkernel.EtcdGateway.Patroni;
 
 /// <summary>Turns successive readings of Patroni's keys into reports on this node's member. No I/O.</summary>
@@ -56,12 +58,14 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         var isStarting = leads && !isPromoted && keys.StateOf(node) != "running";
         var lasts = verdict.IsPause || age >= (leads && !isStarting ? PrimaryDelay : ProblemDelay);
         var fault = lasts ? problems.Of(verdict, keys) : null;
+        var takeover = new Takeover(keys, node);
         var report = new GatewayReport(GatewayReport.Never)
         {
-            Detail = keys.PendingSettingsOf(node) is { } settings
-                ? $"{verdict.Detail}; restart pending for {settings}"
-                : verdict.Detail,
-            Problem = fault ?? problems.WarningOf(keys),
+            Detail = DetailOf(keys, verdict),
+            // It keeps its score, because after the loss of the primary it is better than none.
+            Obstacle = takeover.Difference is { } difference ? new(Takeover.Code, difference) : null,
+            Problem = takeover.ProblemOf(resource) ?? fault ?? problems.WarningOf(keys),
+            Caveat = takeover.Losses,
             PendingSettings = keys.PendingSettingsOf(node) ?? "",
             LastRestart = keys.LastRestartOf(node),
         };
@@ -79,11 +83,27 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
 
         if (verdict.Flaw is not null || isPromoted)
         {
-            return report with { Obstacle = new(Code, verdict.Flaw ?? "Patroni has chosen another primary") };
+            return report with
+            {
+                Obstacle = report.Obstacle ?? new(Code, verdict.Flaw ?? "Patroni has chosen another primary"),
+            };
         }
 
         var score = keys.Relievers.Contains(node) ? LeaderScore : ReplicaScore;
         return age >= ReadyDelay ? report with { Score = score } : null;
+    }
+
+    private string DetailOf(PatroniKeys keys, MemberVerdict verdict)
+    {
+        string?[] parts =
+        [
+            verdict.Detail,
+            keys.PendingSettingsOf(node) is { } settings ? $"restart pending for {settings}" : null,
+            keys.Leader != node || keys.BackupStateOf(node).Length == 0 ? null
+            : keys.LastBackupOf(node) is { } last ? $"last backup {last.ToString("u", CultureInfo.InvariantCulture)}"
+            : "no backup yet",
+        ];
+        return string.Join("; ", parts.OfType<string>());
     }
 
     private MemberVerdict Judge(PatroniKeys keys, TimeSpan silence)

@@ -11,6 +11,9 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     /// <summary>The folders that src/Sidecars/EtcdGateway/Member adds to Patroni's own.</summary>
     public const string Keepers = "keepers/", Restarts = "restarts/", Copies = "copies/";
 
+    /// <summary>Has a key for each member that the cluster leaves alone, for its keeper.</summary>
+    public const string Maintenance = "maintenance/";
+
     /// <summary>It holds the leader key until the hosts have compared their copies.</summary>
     public const string Undecided = "(undecided)";
 
@@ -27,10 +30,9 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
     public bool CopiesAreUnrelated => Announced
         .Select(host => Read(Copies + host, "system")).Where(system => system.Length > 0).Distinct().Count() > 1;
 
-    /// <summary>A host without data that may have been the primary because no other copy has led.</summary>
-    public string? HostWithoutData => Announced.Any(host => IsOn(Read(Copies + host, "led")))
-        ? null
-        : Announced.Where(host => Read(Copies + host, "system").Length == 0).Select(Printable).FirstOrDefault();
+    /// <summary>A host without data, which may have been the last primary.</summary>
+    public string? HostWithoutData =>
+        Announced.Where(host => Read(Copies + host, "system").Length == 0).Select(Printable).FirstOrDefault();
 
     public string? Leader => IsUndecided ? null : values.GetValueOrDefault("leader");
 
@@ -96,6 +98,21 @@ internal sealed class PatroniKeys(IReadOnlyDictionary<string, string> values)
 
     /// <summary>The id of the last restart that its keeper has carried out, or "none"; empty without one.</summary>
     public string LastRestartOf(string member) => Printable(Read(Keepers + member, "restarted"));
+
+    /// <summary>One of the lists that its keeper reports, such as "damage"; empty without one.</summary>
+    public string[] FindingsOf(string? member, string kind) => Read(Keepers + member, kind) is ['[', ..] list
+        ? [.. JsonElement.Parse(list).EnumerateArray().Select(item => Printable(item.ToString()))]
+        : [];
+
+    /// <summary>A word of Member/backup.py, such as "ok"; empty if the cluster takes no backups.</summary>
+    public string BackupStateOf(string member) => Read(Keepers + member, "backup", "state");
+
+    public DateTimeOffset? LastBackupOf(string member) =>
+        Number(Read(Keepers + member, "backup", "last")) is > 0 and <= uint.MaxValue and var seconds
+            ? DateTimeOffset.FromUnixTimeSeconds(seconds)
+            : null;
+
+    public bool FailsToArchive(string member) => IsOn(Read(Keepers + member, "unarchived"));
 
     public bool IsToRestart(string member) =>
         values.TryGetValue(Restarts + member, out var id) && id != LastRestartOf(member);

@@ -41,6 +41,12 @@ internal sealed class CreatePostgresCommand : CreateCommand
         HelpName = "NODE[:VERSION/NAME]",
     };
 
+    private readonly Option<string?> _backup = new("--backup")
+    {
+        Description = "Back it up nightly and archive its WAL, on storage that all its hosts have mounted.",
+        HelpName = "DIRECTORY",
+    };
+
     /// <summary>Creates the command.</summary>
     public CreatePostgresCommand(CommandEnvironment environment)
         : base("postgres", "Declare a replicated PostgreSQL, which Patroni runs.", environment)
@@ -51,6 +57,7 @@ internal sealed class CreatePostgresCommand : CreateCommand
         Add(_clients);
         Add(_port);
         Add(_adopt);
+        Add(_backup);
         AddDryRun();
     }
 
@@ -72,6 +79,7 @@ internal sealed class CreatePostgresCommand : CreateCommand
             Hosts = { (session.Value(_nodes) ?? []).Select(HostOf) },
             Clients = { session.Value(_clients) ?? [] },
             Adopt = session.Value(_adopt) ?? "",
+            Backup = session.Value(_backup) ?? "",
         };
         if (session.Value(_port) is { } port)
         {
@@ -89,7 +97,7 @@ internal sealed class CreatePostgresCommand : CreateCommand
     {
         "name" => _name.Name,
         "address" => _address.Name,
-        "clients" or "port" or "adopt" => $"--{field}",
+        "clients" or "port" or "adopt" or "backup" => $"--{field}",
         _ => _nodes.Name,
     };
 }

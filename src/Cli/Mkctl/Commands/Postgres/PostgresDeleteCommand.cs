@@ -30,7 +30,8 @@ internal sealed class PostgresDeleteCommand : ClusterCommand
         var spec = new JobSpec { DeleteDatabase = new() { Database = name } };
         var job = await new JobClient(session).RunAsync(spec, cancellation);
         session.Print(job.Deleted, [$"Resource/{name}"], () => session.Out.WriteLine(
-            $"{name} is deleted. Its data is kept on the hosts, in /var/lib/postgresql/patroni/{name}."));
+            $"{name} is deleted. Its data is kept on the hosts, in /var/lib/postgresql/patroni/{name}, "
+            + $"and its certificate in the Secret {name}-tls."));
         return ExitCodes.Ok;
     }
 }

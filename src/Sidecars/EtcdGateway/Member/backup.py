@@ -1,0 +1,97 @@
+"""Backs a database up, on the host of its primary. A backup is full once a week, and otherwise differential.
+
+usage: python3 backup.py NAME
+"""
+import subprocess
+import sys
+import time
+from pathlib import Path
+from typing import Any
+
+from errand import Errand
+from member import Member
+from postgres import Failure
+from repository import SEGMENT, Contents, Repository
+
+FULL_SECONDS = 6.5 * 86400
+LOOK_SECONDS, RETRY_SECONDS = 60, 600
+
+
+def take(member: Member) -> None:
+    repository = Repository(member.settings["scope"])
+    contents = repository.read()
+    # After a promotion, pgBackRest fails until the first checkpoint has ended.
+    member.server.execute("checkpoint", timeout=None)
+    if contents:
+        fill_gaps(member, repository, contents)
+    else:
+        repository.run("stanza-create")
+    has_full = contents and any(one.is_full and time.time() - one.ended < FULL_SECONDS for one in contents.backups)
+    earlier = contents.damaged if contents else []
+    repository.run("backup", "--no-expire-auto", f"--type={'diff' if has_full and not earlier else 'full'}", timeout=None)
+    # A damaged backup must not push a good one out.
+    for one in reversed(earlier):
+        repository.run("expire", f"--set={one.label}", "--repo1-retention-full=9999999", timeout=None)
+    if (after := repository.read()) and after.damaged:
+        raise Failure(f"the backup {after.damaged[-1].label} has a page with a wrong checksum")
+    repository.run("expire", timeout=None)
+
+
+def fill_gaps(member: Member, repository: Repository, contents: Contents) -> None:
+    """A replica takes each segment as archived, although its primary may have been lost before that."""
+    wal, archived = member.data / "pg_wal", repository.segments(contents)
+    oldest = min((name[8:] for name in archived), default="G")
+    for name in sorted({path.stem for path in wal.glob("archive_status/*.done")} - archived):
+        if SEGMENT.fullmatch(name) and name[8:] > oldest and (wal / name).exists():
+            repository.run("archive-push", str(wal / name))
+
+
+class Backups:
+    """Watches the backups for the keeper, and takes one at once if there is none of the primary's timeline."""
+
+    def __init__(self) -> None:
+        self.errand = Errand()
+        self.report: dict[str, Any] = {}
+        self.occasion: tuple[bool, int] | None = None
+        self.tried: dict[int, float] = {}
+
+    def look(self, member: Member, facts: dict[str, Any]) -> None:
+        if not Repository(member.settings["scope"]).settings.exists():
+            self.report, self.occasion = {}, None
+            return
+        occasion = (facts["archives"], facts["timeline"])
+        if occasion != self.occasion and not self.errand.thread.is_alive():
+            self.occasion, self.errand.due = occasion, 0
+        self.errand.tend(lambda: self.watch(member, facts))
+
+    def watch(self, member: Member, facts: dict[str, Any]) -> float:
+        try:
+            contents = Repository(member.settings["scope"]).read()
+        except (Failure, OSError, subprocess.TimeoutExpired) as failure:
+            print(failure)
+            self.report = {**self.report, "state": "unreadable"}
+            return LOOK_SECONDS
+        if contents and contents.system != facts["system"]:
+            self.report = {"state": "foreign"}
+            return LOOK_SECONDS
+        backups, timeline = contents.backups if contents else [], facts["timeline"]
+        is_due = bool(timeline) and all(one.timeline != timeline for one in backups)
+        states = {"damaged": contents and any(one.timeline == timeline for one in contents.damaged),
+                  "forked": timeline and any(one.timeline > timeline for one in backups),
+                  "idle": timeline and not facts["archives"], "failed": is_due and timeline in self.tried, "ok": True}
+        state = next(name for name, holds in states.items() if holds)
+        self.report = {"state": state, "last": max((one.ended for one in backups), default=0)}
+        if not is_due or state not in ("ok", "failed") or time.monotonic() < self.tried.get(timeline, 0):
+            return LOOK_SECONDS
+        try:
+            take(member)
+        finally:
+            self.tried = {timeline: time.monotonic() + RETRY_SECONDS}
+        return 0
+
+
+if __name__ == "__main__":
+    try:
+        take(Member(Path(f"/run/patroni/{sys.argv[1]}.yml")))
+    except (Failure, OSError, subprocess.TimeoutExpired) as problem:
+        sys.exit(str(problem))

@@ -1,0 +1,168 @@
+"""The steps of `mkctl postgres restore` on a host. Each may be repeated, and none deletes the database's data.
+
+usage: python3 restore.py NAME STAMP check|prepare [TIME]     TIME as in 2027-01-03 08:15:00.000000+00:00
+       python3 restore.py NAME STAMP set-aside|install
+"""
+import contextlib
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+from datetime import UTC, datetime
+from pathlib import Path
+
+import processes
+from adoption import move
+from postgres import HOME, VERSIONS, Failure, Server, run, version_of
+from repository import Backup, Contents, Repository
+
+TARGET_MISSED = "recovery ended before configured recovery target was reached"
+LAST_COMMIT = re.compile(r"last completed transaction was at log time (.*)")
+
+
+def timeline_at(moment: float, began: dict[int, int], backups: list[Backup]) -> int:
+    """Numbers only rise, but may have gaps, at which PostgreSQL's own search for the latest would stop."""
+    return max([1, *(number for number, since in began.items() if since <= moment),
+                *(one.timeline for one in backups if one.ended <= moment)])
+
+
+def backup_for(moment: float, timeline: int, ancestors: dict[int, int], backups: list[Backup]) -> Backup | None:
+    """The latest that leads to that timeline. Its time is rounded down to seconds."""
+    usable = [one for one in backups if one.ended + 1 <= moment
+              and (one.timeline == timeline or one.position <= ancestors.get(one.timeline, -1))]
+    return max(usable, key=lambda one: one.ended, default=None)
+
+
+class Restore:
+    def __init__(self, name: str, stamp: str, target: str = "") -> None:
+        self.name, self.target, self.repository = name, target, Repository(name)
+        self.moment = datetime.fromisoformat(target).timestamp() if target else float("inf")
+        self.data: Path = HOME / name
+        self.aside: Path = HOME / f"{name}.before-{stamp}"
+        self.restored: Path = HOME / f"{name}.restored-{stamp}"
+
+    def choose(self) -> tuple[Contents, Backup, int]:
+        contents = self.repository.read()
+        if not contents or not contents.backups:
+            raise Failure(f"the directory in {self.repository.settings} has no backup of {self.name}")
+        timeline = timeline_at(self.moment, self.repository.timelines(contents), contents.backups)
+        backup = backup_for(self.moment, timeline, self.repository.ancestors(contents, timeline), contents.backups)
+        if not backup:
+            first = datetime.fromtimestamp(contents.backups[0].ended, UTC)
+            raise Failure(f"no backup leads to that time; the oldest ended at {first:%F %T} UTC")
+        return contents, backup, timeline
+
+    def check(self) -> None:
+        if self.target and self.moment > time.time():
+            raise Failure("that time is in the future")
+        _, backup, _ = self.choose()
+        run("mkdir", "-p", HOME)
+        self.remove_leftovers()
+        if os.path.ismount(self.data) or self.data.is_symlink():
+            raise Failure(f"{self.data} is a mount point or a link, so it cannot be set aside")
+        for link in self.data.glob("pg_tblspc/*"):
+            if any(link.glob("*")):
+                raise Failure(f"the tablespace in {link.resolve()} is in the way: stop the database, and move its "
+                              f"contents away on all hosts")
+        if shutil.disk_usage(HOME).free < backup.size * 1.1:
+            raise Failure(f"{HOME} has no room for the {backup.size >> 20} MB of the backup beside the present data")
+        # A recovery stops only at a commit after its target. The database may well be down.
+        with contextlib.suppress(Failure, OSError, subprocess.TimeoutExpired):
+            port = (self.data / "postmaster.pid").read_text().splitlines()[3]
+            Server(VERSIONS / version_of(self.data) / "bin", port).execute(
+                "set synchronous_commit = local; select txid_current(); select pg_switch_wal()")
+
+    def remove_leftovers(self) -> None:
+        for folder in HOME.glob(f"{self.name}.restored-*"):
+            if postmaster := processes.postmaster_of(folder):
+                processes.kill(postmaster)
+            shutil.rmtree(folder)
+
+    def prepare(self) -> None:
+        self.remove_leftovers()
+        try:
+            self.recover_backup(*self.choose())
+        except BaseException:
+            self.remove_leftovers()
+            raise
+
+    def recover_backup(self, contents: Contents, backup: Backup, timeline: int) -> None:
+        target = ["--type=time", f"--target={self.target}", "--target-action=promote"] if self.target else []
+        self.repository.run("restore", f"--pg1-path={self.restored}", f"--set={backup.label}",
+                            f"--target-timeline={timeline}", *target, timeout=None)
+        began = self.repository.timelines(contents)
+        # The recovery takes the first number without a history file for its own timeline.
+        for number in sorted({*range(timeline + 1, max(began, default=0))} - {*began}):
+            run("touch", self.restored / f"pg_wal/{number:08X}.history")
+        # If nothing was committed between the target and a failover, the recovery stops only after that failover.
+        later = [number for number in sorted(began) if number > timeline]
+        while not (reached := self.recover(timeline)):
+            later = [number for number in later if number > timeline]
+            if not later:
+                raise Failure("the archive has no commit after that time: restore to the newest state instead")
+            timeline = later[0]
+        last = max((name for name in self.repository.segments(contents) if int(name[:8], 16) == timeline), default="")
+        if not self.target and reached[8:] < last[8:]:
+            raise Failure(f"the archive has a gap at {reached[8:]}, before its last segment {last}: restore to a time")
+
+    def recover(self, timeline: int) -> str | None:
+        """Recovers where no client finds it. Returns the segment reached; None if the WAL ends before the target."""
+        programs = VERSIONS / version_of(self.restored) / "bin"
+        if not programs.exists():
+            raise Failure(f"the backup is of PostgreSQL {programs.parent.name}, which this host lacks")
+        with tempfile.TemporaryDirectory() as folder:
+            shutil.chown(folder, "postgres")
+            log, rules, maps = Path(folder, "log"), Path(folder, "rules"), Path(folder, "maps")
+            run("dd", f"of={rules}", text="local all postgres peer\n")
+            run("touch", maps)
+            private = {"listen_addresses": "", "unix_socket_directories": folder, "port": 5432, "ssl": "off",
+                       "hba_file": rules, "ident_file": maps, "archive_mode": "off", "hot_standby": "off",
+                       "synchronous_standby_names": "", "max_logical_replication_workers": 0,
+                       "logging_collector": "off", "log_destination": "stderr", "lc_messages": "C",
+                       "recovery_target_timeline": timeline}
+            options = " ".join(f"-c {name}='{value}'" for name, value in private.items())
+            pg_ctl, server = [programs / "pg_ctl", "--timeout=86400", "-D", self.restored], Server(programs, 5432, folder)
+            with contextlib.suppress(Failure):
+                run(*pg_ctl, "-l", log, "-o", options, "start", timeout=None)
+            while processes.postmaster_of(self.restored):
+                if "ready" in (self.restored / "postmaster.pid").read_text().split():
+                    reached = server.execute("select pg_walfile_name(pg_current_wal_lsn())", timeout=60)
+                    run(*pg_ctl, "stop", timeout=None)
+                    for moment in LAST_COMMIT.findall(log.read_text(errors="replace")):
+                        print(f"Its last commit is of {moment}.")
+                    return str(reached).strip()
+                time.sleep(0.5)
+            lines = log.read_text(errors="replace").splitlines()
+        reason = next((line for line in lines if "FATAL" in line and "the database system is" not in line), "")
+        if TARGET_MISSED not in reason:
+            raise Failure(f"PostgreSQL cannot recover the backup: {reason or ' '.join(lines[-1:])}")
+        return None
+
+    def set_aside(self) -> None:
+        if processes.postmaster_of(self.data):
+            raise Failure(f"PostgreSQL still runs in {self.data}")
+        shutil.rmtree(f"{self.data}.stale", ignore_errors=True)
+        if self.data.exists():
+            move(self.data, self.aside)
+
+    def install(self) -> None:
+        if self.restored.exists():
+            self.set_aside()
+            move(self.restored, self.data)
+
+
+def main(name: str, stamp: str, step: str, *target: str) -> None:
+    restore = Restore(name, stamp, *target)
+    steps = {"check": restore.check, "prepare": restore.prepare, "set-aside": restore.set_aside,
+             "install": restore.install}
+    try:
+        steps[step]()
+    except (Failure, OSError, subprocess.TimeoutExpired) as failure:
+        sys.exit(str(failure))
+
+
+if __name__ == "__main__":
+    main(*sys.argv[1:])

@@ -1,0 +1,153 @@
+"""Keeps a copy of each of the users' replication slots on a replica, so that their readers can follow a failover.
+
+Patroni's permanent slots would not do. It creates one again that a user has dropped or that was not copied in time,
+and its reader would then miss changes without an error.
+"""
+import contextlib
+import os
+import re
+import shutil
+import time
+from typing import Any
+
+from decisions import Disk, complete_copies, is_held, must_drop_users_slot, slot_of
+from member import Member
+from postgres import position_of, version_of
+from store import Keys
+
+Slots = dict[str, dict[str, Any]]
+
+ALL = "array(select to_jsonb(slot) from pg_replication_slots slot where not temporary)"
+IGNORED = [{"type": "logical"}, {"type": "physical"}]
+# Earlier versions do not notice that a replica's slot has lost catalog rows that it needs.
+LOGICAL_COPIES_SINCE = 16
+RESTART_PAUSE_SECONDS = 600
+# A subscription has these only while it copies a table.
+OF_TABLE_COPY = re.compile(r"pg_\d+_sync_\d+_\d+")
+
+
+def of_members(member: Member, keys: Keys) -> set[str]:
+    return {*map(slot_of, member.settings["microkernel"]["hosts"]), *keys.read("status").get("retain_slots", [])}
+
+
+def of_users(slots: list[dict[str, Any]], member: Member, keys: Keys) -> Slots:
+    members = of_members(member, keys)
+    return {slot["slot_name"]: slot for slot in slots
+            if slot["slot_name"] not in members and not OF_TABLE_COPY.fullmatch(slot["slot_name"])}
+
+
+def kept_by(slot: dict[str, Any], position: int) -> int:
+    return position - int(position_of(slot["restart_lsn"])) if slot["restart_lsn"] else 0
+
+
+def drop(member: Member, name: str) -> None:
+    member.server.execute(f"""
+        select pg_terminate_backend(active_pid), pg_sleep(1) from pg_replication_slots
+            where slot_name = '{name}' and active;
+        select pg_drop_replication_slot('{name}');
+        checkpoint""", timeout=30)
+
+
+def limit(member: Member, slots: Slots, position: int, disk: Disk) -> list[str]:
+    """Returns those that it has dropped."""
+    spent = [name for name, slot in slots.items() if must_drop_users_slot(kept_by(slot, position), slot["active"], disk)]
+    for name in spent:
+        print(f"The replication slot {name} is dropped, because its WAL endangers the disk.")
+        drop(member, name)
+    return spent
+
+
+def set_to(member: Member, name: str, value: str) -> None:
+    member.server.execute(f"alter system set {name} = {value}; select pg_reload_conf()")
+
+
+def tune(member: Member, keys: Keys, facts: dict[str, Any], slots: Slots) -> None:
+    """A copy needs its catalog rows kept, and a reader that gets ahead of the replica would later skip changes."""
+    if not facts["has_feedback"] and any(slot["slot_type"] == "logical" for slot in slots.values()):
+        set_to(member, "hot_standby_feedback", "on")
+    awaits = not facts["is_replica"] and any(slot.get("failover") for slot in slots.values())
+    wanted = sorted(map(slot_of, complete_copies(keys) - {member.node.lower()})) if awaits else []
+    awaited = [name for name in (facts["awaited"] or "").split(",") if name]
+    if awaited != wanted and set(awaited) <= of_members(member, keys):
+        set_to(member, "synchronized_standby_slots", f"'{','.join(wanted)}'" if wanted else "default")
+
+
+class Copies:
+    def __init__(self) -> None:
+        self.loaded_at: dict[str, float] = {}
+        self.originals: Slots = {}
+
+    def usable(self, member: Member, facts: dict[str, Any], slots: Slots) -> list[str]:
+        """A new physical copy begins at the replica's position, which its reader may not have reached yet."""
+        def serves(copy: dict[str, Any], original: dict[str, Any]) -> bool:
+            if not copy["restart_lsn"] or not original["restart_lsn"]:
+                return bool(copy["restart_lsn"] == original["restart_lsn"])
+            is_ahead = not copy["database"] and kept_by(copy, position_of(original["restart_lsn"])) < 0
+            return not is_ahead and self.has_wal(member, facts, copy)
+
+        return sorted(name for name, copy in slots.items() if name in self.originals and serves(copy, self.originals[name]))
+
+    @staticmethod
+    def has_wal(member: Member, facts: dict[str, Any], slot: dict[str, Any]) -> bool:
+        if not slot["restart_lsn"] or slot["wal_status"] == "lost" or kept_by(slot, facts["position"]) < 0:
+            return False
+        high, low = divmod(position_of(slot["restart_lsn"]), 1 << 32)
+        return any((member.data / "pg_wal").glob(f"????????{high:08X}{low // facts['segment_size']:08X}"))
+
+    def follow(self, member: Member, keys: Keys, facts: dict[str, Any], own: Slots) -> None:
+        primary = member.primary(keys, member.accounts["rewind"])
+        found, = primary.rows(f"select pg_is_in_recovery() as is_replica, {ALL} as slots")
+        config = keys.read("config")
+        originals = self.originals = {} if found["is_replica"] else of_users(found["slots"], member, keys)
+        if found["is_replica"] or is_held(member.node, keys) or config.get("ignore_slots") != IGNORED:
+            return
+        for name in sorted({*own, *originals} - {*(config.get("slots") or {})}):
+            copy, original = own.get(name), originals.get(name)
+            if copy and not copy["active"]:
+                self.advance(member, facts, copy, original)
+            elif not copy and original and original["slot_type"] == "physical":
+                member.server.execute(f"select pg_create_physical_replication_slot('{name}', {bool(original['restart_lsn'])})")
+            elif not copy and original and self.may_load(member, keys, facts, original):
+                state = primary.execute(f"select encode(pg_read_binary_file('pg_replslot/{name}/state'), 'hex')")
+                self.load(member, name, bytes.fromhex(state))
+                return
+
+    def advance(self, member: Member, facts: dict[str, Any], copy: dict[str, Any],
+                original: dict[str, Any] | None) -> None:
+        name, field = copy["slot_name"], "confirmed_flush_lsn" if copy["database"] else "restart_lsn"
+        is_alike = original and all(copy.get(key) == original.get(key) for key in ("datoid", "plugin", "failover"))
+        is_unused = original and not copy["restart_lsn"] and not original["restart_lsn"]
+        if not original or not is_alike or not (is_unused or self.has_wal(member, {**facts, "position": 1 << 64}, copy)):
+            member.server.execute(f"select pg_drop_replication_slot('{name}')")
+        elif original[field] and position_of(copy[field]) < min(position_of(original[field]), facts["position"]):
+            member.server.execute(
+                f"select pg_replication_slot_advance('{name}', least('{original[field]}', pg_last_wal_replay_lsn()))",
+                copy["database"] or "postgres")
+
+    def may_load(self, member: Member, keys: Keys, facts: dict[str, Any], original: dict[str, Any]) -> bool:
+        last = self.loaded_at.get(original["slot_name"])
+        is_rested = last is None or time.monotonic() - last > RESTART_PAUSE_SECONDS
+        return bool(is_rested and float(version_of(member.data)) >= LOGICAL_COPIES_SINCE and facts["takes_logical_slot"]
+                    and original["confirmed_flush_lsn"] and not keys.read("failover")
+                    and self.has_wal(member, facts, original))
+
+    def load(self, member: Member, name: str, state: bytes) -> None:
+        """PostgreSQL reads a slot's folder only when it starts, and then removes those that end in .tmp."""
+        print(f"This replica restarts to take a copy of the replication slot {name}.")
+        self.loaded_at[name] = time.monotonic()
+        set_to(member, "hot_standby_feedback", "on")
+        folder = member.data / "pg_replslot" / name
+        partial = folder.with_suffix(".tmp")
+        partial.mkdir(0o700, exist_ok=True)
+        with (partial / "state").open("wb") as file:
+            file.write(state)
+            file.flush()
+            os.fsync(file.fileno())
+        with contextlib.suppress(FileNotFoundError):
+            shutil.rmtree(folder)
+        partial.rename(folder)
+        try:
+            member.patronictl("restart", "--role=replica", member.settings["scope"], member.node)
+        finally:
+            if not member.server.rows(f"select 1 from pg_replication_slots where slot_name = '{name}'"):
+                shutil.rmtree(folder)

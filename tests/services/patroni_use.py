@@ -1,0 +1,248 @@
+"""The steps for what people do with a database: subscribe to it, extend it, change it, back it up and restore it."""
+import json
+import time
+
+from databases import PASSWORD
+from lab import each, until
+from patroni_care import STARTED, CareTrial, blocks
+from trial import expect
+
+SUBSCRIBER = "runuser -u postgres -- psql -XAtq -v ON_ERROR_STOP=1 -p 5433"
+SWITCHOVER_SECONDS_MAX = 10
+EXTENSIONS = "/usr/share/postgresql/17/extension"
+
+
+class UseTrial(CareTrial):
+    steps = ["open_psql", "declare_setting", "warn_of_unlogged_table", "lack_extension", "change_passwords",
+             "follow_with_subscriber", "hold_switchover_up", "damage_replica", "revert_after_crash",
+             "hang_in_maintenance", "back_up", "restore_to_a_time", "restore_after_failover", "rebuild"]
+    planned = [*CareTrial.planned, "declare_setting", "hold_switchover_up", "back_up"]
+
+    def open_psql(self, *_):
+        answers = each(self.hosts, lambda host: host.run(
+            "mkctl postgres psql patroni -- -Atc 'select current_user, pg_is_in_recovery()'"))
+        expect(set(answers) == {"postgres|f"}, answers)
+
+    def declare_setting(self, primary, replica):
+        self.cluster.run(f"{self.database.patronictl} edit-config --force -p work_mem=9MB")
+        until("the File", lambda: "9MB" in self.cluster.run("mkctl get file patroni-settings -o yaml"))
+        self.cluster.run("mkctl get file patroni-settings --export | sed s/9MB/11MB/ | mkctl apply -f -")
+        until("the setting", lambda: {self.ask(host, "show work_mem") for host in (primary, replica)} == {"11MB"})
+
+    def warn_of_unlogged_table(self, primary, replica):
+        self.ask(primary, "create unlogged table sessions (n int)")
+        until("the warning", lambda: "unlogged tables shop.public.sessions" in self.preview(replica))
+        self.ask(primary, "drop table sessions")
+
+    def preview(self, target):
+        return " ".join(self.cluster.run(f"mkctl move patroni {target} --dry-run 2>&1 || :").split())
+
+    def lack_extension(self, primary, replica):
+        replica.run(f"mkdir /root/away; mv {EXTENSIONS}/pg_trgm* /root/away")
+        self.ask(primary, "create extension pg_trgm")
+        self.await_status("lacks the extension pg_trgm")
+        expect("pg_trgm" in self.cluster.run("mkctl drill 2>&1 || :"), "the drill passes")
+        expect("pg_trgm" in self.cluster.run(f"! mkctl move patroni {replica} 2>&1"), "the move is not refused")
+        replica.run(f"mv /root/away/* {EXTENSIONS}; rmdir /root/away")
+        until("the end of the problem", lambda: "pg_trgm" not in self.status_text())
+
+    def change_passwords(self, primary, _):
+        """The former primary has WAL that nobody else has, so it needs a rewind."""
+        self.ask(primary, """alter role postgres password 'own'; alter role replication valid until '2020-01-01';
+            alter role patroni_rewind password 'own'""")
+        until("the roles", lambda: self.ask(primary, "select count(*) from pg_authid where rolvaliduntil < now()") == "0")
+        self.settle()
+        primary.run("pkill -STOP -f '[w]alsender replication'")
+        self.ask(primary, "set synchronous_commit = local; create table scratch (); drop table scratch; checkpoint")
+        self.cut(primary)
+        self.bring_back(primary)
+        self.settle()
+        expect(not self.copies_made(primary), "it was copied again")
+
+    def follow_with_subscriber(self, primary, replica):
+        """The subscriber is a server of its own on the host that keeps its power."""
+        self.restart_for("wal_level", "logical")
+        self.settle()
+        primary, replica = replica, primary
+        self.ask(primary, "alter role shop replication; create publication numbers for table numbers")
+        replica.run("pg_createcluster 17 subscriber --port 5433 --start")
+        replica.run(SUBSCRIBER, f"""create table numbers (n bigint primary key); create subscription numbers
+            connection 'host={self.database.address} user=shop password={PASSWORD} connect_timeout=2
+                tcp_user_timeout=3000 keepalives_idle=1 keepalives_interval=1'
+            publication numbers with (failover = true)""")
+        for target in replica, primary:
+            self.await_slot()
+            self.switchover(self.database.serving(), target)
+            self.await_subscriber(replica)
+        self.await_slot()
+        self.cut(primary)
+        self.await_subscriber(replica)
+        self.bring_back(primary)
+        self.await_slot()
+        replica.run(SUBSCRIBER, "alter subscription numbers disable")
+        self.write_wal(replica, 300)
+        self.cluster.run("mkctl restart patroni")
+        self.await_slot()
+        replica.run(SUBSCRIBER, "alter subscription numbers enable")
+        self.await_subscriber(replica)
+        replica.run(f"{SUBSCRIBER} -c 'drop subscription numbers'; pg_dropcluster 17 subscriber --stop")
+        until("the slot to go", lambda: not any(map(self.logical_slots, self.hosts)))
+
+    def logical_slots(self, host):
+        return self.ask(host, "select slot_name from pg_replication_slots where slot_type = 'logical'")
+
+    def await_slot(self):
+        until("the slot's copy", lambda: all(self.logical_slots(host) == "numbers" for host in self.hosts))
+        self.settle()
+        replica, = set(self.hosts) - {self.database.serving()}
+        until("a preview without losses", lambda: "slot" not in self.preview(replica))
+
+    def await_subscriber(self, host):
+        self.await_writes()
+        wanted = self.acknowledged().keys() - self.lost
+        until("every row at the subscriber", lambda: wanted <= {*host.run(SUBSCRIBER, "table numbers").split()})
+
+    def hold_switchover_up(self, primary, replica):
+        """A reader of the WAL and a client hang, and a query on the replica holds its replay up."""
+        primary.run(f"""as() {{ runuser -u postgres -- "$@" >/dev/null 2>&1 & }}
+            as psql -c 'select pg_sleep(600)'
+            as env PGPASSWORD={PASSWORD} pg_recvlogical -h {self.database.address} -U shop -d shop --slot stuck \\
+                --create-slot --start --no-loop -f /dev/null""")
+        until("the reader's copy", lambda: all(self.logical_slots(host) == "stuck" for host in self.hosts))
+        self.settle()
+        primary.run("pkill -STOP -x pg_recvlogical; pkill -STOP -f '^postgres: .*local. SELECT'")
+        self.ask(primary, "create table report ()")
+        until("the table", lambda: self.ask(replica, "select count(*) from report"))
+        replica.run("runuser -u postgres -- psql shop -c 'begin; table report; select pg_sleep(600)' >/dev/null 2>&1 &")
+        until("the query", lambda: self.ask(replica, "select 1 from pg_stat_activity where wait_event = 'PgSleep'"))
+        self.ask(primary, "drop table report")
+        first = len(self.acknowledged())
+        self.switchover(primary, replica)
+        self.await_writes()
+        expect(self.longest_pause(first) < SWITCHOVER_SECONDS_MAX, f"writes paused for {self.longest_pause(first)} s")
+        primary.run("pkill -KILL -x pg_recvlogical")
+        self.ask(replica, "select pg_drop_replication_slot('stuck')")
+
+    def damage_replica(self, primary, replica):
+        self.ask(primary, "create table cold as select generate_series(1, 10000); vacuum freeze analyze; checkpoint")
+        path = f"{self.database.home}/patroni/" + self.ask(primary, "select pg_relation_filepath('cold')")
+        for harm in f"echo damaged | dd of={path} bs=1 seek=12000 conv=notrunc", f"rm {path}":
+            until("the table", lambda: self.ask(replica, "checkpoint; select count(*) from cold") == "10000")
+            copies = self.copies_made(replica)
+            replica.run(harm)
+            began = time.monotonic()
+            until("a new copy", lambda copies=copies: self.copies_made(replica) > copies, pause=3)
+            print(f"it was copied again {time.monotonic() - began:.0f} s after the damage", flush=True)
+            self.settle()
+        expect(self.ask(replica, "select count(*) from cold") == "10000", "the table is not whole")
+
+    def revert_after_crash(self, primary, replica):
+        """The replica's copy lacks a few rows when it starts alone."""
+        data = f"{self.database.home}/patroni"
+        replica.run(f"pkill -STOP -x postgres; cp -a {data} {data}.older; pkill -CONT -x postgres")
+        older = replica.run(f"cat {data}.older/microkernel.mark")
+        until("two later marks", lambda: replica.run(f"cat {data}/microkernel.mark") != older)
+        self.settle()
+        self.cluster.run("mkctl maintenance on")
+        each(self.hosts, lambda host: host.run("pkill -STOP -x 'patroni|postgres'"))
+        each(self.hosts, lambda host: host.run(f"systemctl kill --signal=KILL {self.database.unit}"))
+        replica.run(f"rm -r {data}; mv {data}.older {data}; ! systemctl restart {self.database.unit}")
+        self.await_refusal(replica, "older than")
+        self.cluster.run("mkctl maintenance off")
+        self.await_writes()
+        self.cluster.run("mkctl cleanup")
+
+    def hang_in_maintenance(self, primary, _):
+        started = self.ask(primary, STARTED)
+        self.cluster.run("mkctl maintenance on")
+        # The keeper would kill it after 30 s.
+        primary.run(f"server=$(head -1 {self.database.home}/patroni/postmaster.pid); kill -STOP $server; sleep 55; "
+                    "kill -CONT $server")
+        self.cluster.run("mkctl maintenance off")
+        expect(self.ask(primary, STARTED) == started, "PostgreSQL was restarted")
+
+    def back_up(self, primary, _):
+        refusal = primary.run("! mkctl postgres backup patroni --to /var/lib/postgresql 2>&1")
+        expect("own disk" in refusal, refusal)
+        primary.run("install -d -o postgres /srv/shared/backup")
+        primary.run(blocks("Backups")[0].replace("mkctl restart", "until mkctl status | grep -q 'restart pending'; "
+                                                 "do sleep 1; done; mkctl restart"))
+        self.await_backup()
+        primary = self.database.serving()
+        primary.run("chmod 0 /srv/shared/backup/archive")
+        self.ask(primary, "select pg_switch_wal()")
+        print(self.await_status("MK-POSTGRES-BACKUP"), flush=True)
+        primary.run("chmod 750 /srv/shared/backup/archive")
+        before = len(self.backups())
+        self.cluster.run("mkctl agent run patroni-backup run --yes")
+        until("the job's backup", lambda: len(self.backups()) > before, pause=3)
+
+    def backups(self):
+        return json.loads(self.cluster.run(
+            "pgbackrest --config=/etc/microkernel/patroni/patroni/pgbackrest.conf info --output=json"))[0]["backup"]
+
+    def await_backup(self):
+        self.settle()
+        until("a backup of this timeline",
+              lambda: any(int(one["archive"]["stop"][:8], 16) == self.timeline() for one in self.backups()), pause=3)
+        self.await_status("last backup")
+
+    def restore_to_a_time(self, primary, _):
+        """The first attempt goes back too far."""
+        def moment():
+            return self.ask(self.database.serving(), "select pg_sleep(1); select now(); select pg_sleep(1)")
+
+        refusal = primary.run("! mkctl postgres restore patroni --to 2020-01-01 --yes 2>&1")
+        expect("no backup leads" in " ".join(refusal.split()), refusal)
+        early = moment()
+        self.ask(primary, "create table precious as select generate_series(1, 1000)")
+        kept, right = set(self.acknowledged()), moment()
+        self.ask(primary, "drop table precious")
+        for target, rows in (early, ""), (right, "precious"):
+            print(primary.run(f"mkctl postgres restore patroni --to '{target}' --yes 2>&1"), flush=True)
+            self.await_backup()
+            expect(self.ask(primary, "select to_regclass('precious')") == rows, f"it is not as at {target}")
+        expect(not (self.missing() - self.lost) & kept, "writes from before that time are lost")
+        self.lost |= self.missing()
+
+    def restore_after_failover(self, primary, replica):
+        """The primary has not archived its last segments, and the promotion skips some timelines."""
+        primary.run("pkill -STOP -f '^postgres: .*archiver'")
+        self.ask(primary, "select pg_switch_wal(); select txid_current(); select pg_switch_wal()")
+        own = self.timeline()
+        replica.run(f"cd {self.database.home}/patroni/pg_wal; for n in $(seq {own + 1} {own + 3}); do "
+                    "install -o postgres /dev/null $(printf %08X.history $n); done")
+        before = {one["label"] for one in self.backups()}
+        self.cut(primary)
+        self.bring_back(primary)
+        self.await_backup()
+        expect(self.timeline() > own + 3, "no timeline was skipped")
+        for one in self.backups():
+            if one["label"] not in before:
+                replica.run("runuser -u postgres -- pgbackrest --config=/etc/microkernel/patroni/patroni/pgbackrest.conf"
+                            f" --stanza=patroni expire --set={one['label']}")
+        self.cluster.run("mkctl postgres restore patroni --yes")
+
+    def rebuild(self, primary, _):
+        manifests = self.cluster.run("mkctl get all -l postgres=patroni --export")
+        secrets = {"passwords": {key: f"new-{key}" for key in ("store", "api", "superuser", "replication")},
+                   "tls": {"pem": primary.run("cat /etc/microkernel/patroni/patroni/tls.pem")}}
+        for name, values in secrets.items():
+            manifests += "\n---\n" + json.dumps(
+                {"kind": "Secret", "metadata": {"name": f"patroni-{name}"}, "spec": {"values": values}})
+        self.await_backup()
+        archived = set(self.acknowledged())
+        primary.run("runuser -u postgres -- pgbackrest --config=/etc/microkernel/patroni/patroni/pgbackrest.conf"
+                    " --stanza=patroni check")
+        for host in self.hosts:
+            host.power("off")
+        for host in self.hosts:
+            self.wipe(host)
+            host.boot()
+        self.boot_ends = {host: host.boot_ends for host in self.hosts}
+        self.cluster.found(*self.database.packages)
+        self.cluster.run("mkctl apply --wait --timeout 3m -f -", manifests)
+        print(self.cluster.run("mkctl postgres restore patroni --yes 2>&1"), flush=True)
+        self.await_writes()
+        expect(not (self.missing() - self.lost) & archived, "archived rows are lost")
+        self.lost |= self.missing()
