@@ -55,7 +55,8 @@ class Damage:
         # A primary reads no pages, so it keeps what it has found as a replica.
         found |= {BAD_PAGE} & {*self.findings(member, None)} if not facts["is_replica"] else set()
         self.found = identity, sorted(found)[:3]
-        return min(max(PAUSE_SECONDS_MIN, PAUSE_FACTOR * (time.monotonic() - began)), PAUSE_SECONDS_MAX)
+        pause = 0 if found else PAUSE_FACTOR * (time.monotonic() - began)
+        return min(max(PAUSE_SECONDS_MIN, pause), PAUSE_SECONDS_MAX)
 
     def read(self, member: Member, facts: dict[str, Any]) -> set[str]:
         found: set[str] = set()

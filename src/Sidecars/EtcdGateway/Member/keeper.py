@@ -19,9 +19,8 @@ from damage import BAD_PAGE, Damage
 from decisions import Streak, complete_copies, is_held, is_outdated, may_be_replaced, must_drop_slot
 from member import Member
 from needs import Needs
-from postgres import Failure
 from recopy import Recopy
-from store import Keys, StoreError
+from store import Keys
 
 LOOK_SECONDS = 5
 SILENT_LOOKS, HUNG_LOOKS = 3, 6
@@ -38,6 +37,7 @@ FACTS = f"""select is_replica, (here - '0/0')::bigint as position,
             from pg_replication_slots left join pg_stat_replication on pid = active_pid
             where slot_type = 'physical') as slots,
         {slots.ALL} as all_slots,
+        array(select lower(name) from pg_file_settings) as written,
         current_setting('hot_standby_feedback')::bool as has_feedback,
         current_setting('synchronized_standby_slots', true) as awaited,
         current_setting('wal_level') = 'logical'
@@ -72,7 +72,7 @@ class Keeper:
         self.facts = None
         self.silence, self.standstill, self.recopy = Streak(), Streak(), Recopy()
         self.needs, self.damage, self.backups, self.copies = Needs(), Damage(), Backups(), slots.Copies()
-        self.patroni_standstill = Streak()
+        self.patroni_standstill, self.omission = Streak(), Streak()
         self.restart_begun = self.restart_done = self.with_roles = None
         self.complaints, self.dropped_at = {}, {}
 
@@ -104,7 +104,7 @@ class Keeper:
         complaint = None
         try:
             chore()
-        except (Failure, StoreError, OSError, ValueError, subprocess.TimeoutExpired) as failure:
+        except Exception as failure:
             complaint = f"{chore.__name__}: {failure}"
             if complaint != self.complaints.get(chore):
                 print(complaint)
@@ -227,6 +227,13 @@ class Keeper:
         if lease and (self.keys.read(name), self.keys.lease(name)) != (report, lease):
             store.change(store.put(name, report, lease))
 
+    def ignored_parameters(self):
+        """Patroni leaves out those whose name or value is wrong, and converts the one of version 12."""
+        wanted = (self.keys.read("config").get("postgresql") or {}).get("parameters") or {}
+        names = sorted({name.lower() for name in wanted} - {*self.facts["written"], "wal_keep_segments"}) \
+            if self.is_primary and not self.keys.read("config").get("pause") else []
+        return names if self.omission.add(names) >= SILENT_LOOKS else []
+
     def findings(self):
         member, facts, disk = self.member, self.facts, self.member.disk(of_wal=True)
         own = self.users_slots
@@ -234,7 +241,7 @@ class Keeper:
             "needs": self.needs.of_server, "lacks": self.needs.unmet(member, self.primary_report.get("needs", [])),
             "reordered": self.needs.all("reordered"), "unlogged": self.needs.all("unlogged")[:NAMES_MAX],
             "damage": self.damage.findings(member, facts) or [BAD_PAGE] * (self.backups.report.get("state") == "damaged"),
-            "unread": self.needs.unread(),
+            "unread": self.needs.unread(), "ignored": self.ignored_parameters(),
             "dropped_slots": sorted(name for name, when in self.dropped_at.items()
                                     if name not in own and time.monotonic() - when < DROP_REPORT_SECONDS),
             "slots": sorted(own) if self.is_primary else self.copies.usable(member, facts, own),

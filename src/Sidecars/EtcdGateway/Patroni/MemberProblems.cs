@@ -88,6 +88,13 @@ internal sealed class MemberProblems(string resource, string node)
             return new(MemberVerdict.DiskCode, $"The disk with the data of {resource} is nearly full.", MakeRoom);
         }
 
+        if (keys.FindingsOf(node, "ignored") is [_, ..] ignored)
+        {
+            return new(
+                MemberWatch.Code, $"Patroni rejects the name or value of {Takeover.List(ignored)}, so it is not set.",
+                $"Correct it: mkctl edit file {resource}-settings");
+        }
+
         return keys.MistakeOf(node) is [_, ..] mistake
             ? new(
                 MemberWatch.Code,
