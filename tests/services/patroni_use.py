@@ -16,7 +16,7 @@ class UseTrial(CareTrial):
     steps = ["open_psql", "declare_setting", "warn_of_unlogged_table", "lack_extension", "change_passwords",
              "follow_with_subscriber", "hold_switchover_up", "damage_replica", "revert_after_crash",
              "hang_in_maintenance", "back_up", "restore_to_a_time", "restore_after_failover", "rebuild"]
-    planned = [*CareTrial.planned, "declare_setting", "hold_switchover_up", "back_up"]
+    planned = [*CareTrial.planned, "declare_setting", "hold_switchover_up"]
 
     def open_psql(self, *_):
         answers = each(self.hosts, lambda host: host.run(
@@ -169,10 +169,12 @@ class UseTrial(CareTrial):
                                                  "do sleep 1; done; mkctl restart"))
         self.await_backup()
         primary = self.database.serving()
-        primary.run("chmod 0 /srv/shared/backup/archive")
+        primary.run("chmod -R a-w /srv/shared/backup/archive")
         self.ask(primary, "select pg_switch_wal()")
         print(self.await_status("MK-POSTGRES-BACKUP"), flush=True)
-        primary.run("chmod 750 /srv/shared/backup/archive")
+        refusal = primary.run("! mkctl postgres restore patroni --yes 2>&1")
+        expect("are not archived" in " ".join(refusal.split()), refusal)
+        primary.run("chmod -R u+w /srv/shared/backup/archive")
         before = len(self.backups())
         self.cluster.run("mkctl agent run patroni-backup run --yes")
         until("the job's backup", lambda: len(self.backups()) > before, pause=3)
@@ -224,6 +226,9 @@ class UseTrial(CareTrial):
         self.cluster.run("mkctl postgres restore patroni --yes")
 
     def rebuild(self, primary, _):
+        """Its backups are in a new directory, and so begin on a late timeline."""
+        primary.run("install -d -o postgres /srv/shared/backup2; "
+                    "mkctl get file patroni-pgbackrest --export | sed s,/backup$,/backup2, | mkctl apply --wait -f -")
         manifests = self.cluster.run("mkctl get all -l postgres=patroni --export")
         secrets = {"passwords": {key: f"new-{key}" for key in ("store", "api", "superuser", "replication")},
                    "tls": {"pem": primary.run("cat /etc/microkernel/patroni/patroni/tls.pem")}}

@@ -14,7 +14,7 @@ internal sealed class RestoreDatabaseSteps(Job job, JobCalls calls) : JobSteps
 
     private string Patroni => $"{Name}-patroni";
 
-    private string Stamp => Format(job.Started, "yyyyMMdd-HHmmss");
+    private string Stamp => $"{Format(job.Started, "yyyyMMdd-HHmmss")}-{job.Id}";
 
     private string[] Target =>
         job.Spec.RestoreDatabase.To is { } to ? [Format(to, "yyyy-MM-dd HH:mm:ss.ffffff'+00:00'")] : [];
@@ -159,7 +159,7 @@ internal sealed class RestoreDatabaseSteps(Job job, JobCalls calls) : JobSteps
     /// <summary>Returns null once a step of the script has succeeded. A boot of the host repeats it.</summary>
     private async Task<JobStep?> RunAsync(string host, string[] words)
     {
-        var id = $"restore-{job.Id}-{Stamp}-{words[0]}";
+        var id = $"restore-{Stamp}-{words[0]}";
         var command = await calls.CommandAsync(host, id, offset: 0);
         if (!command.Started)
         {

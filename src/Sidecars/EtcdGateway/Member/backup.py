@@ -22,12 +22,14 @@ def take(member: Member) -> None:
     contents = repository.read()
     # After a promotion, pgBackRest fails until the first checkpoint has ended.
     member.server.execute("checkpoint", timeout=None)
-    if contents:
-        fill_gaps(member, repository, contents)
-    else:
+    if not contents:
         repository.run("stanza-create")
-    has_full = contents and any(one.is_full and time.time() - one.ended < FULL_SECONDS for one in contents.backups)
-    earlier = contents.damaged if contents else []
+    contents = repository.read()
+    if not contents:
+        raise Failure("pgBackRest has created no stanza")
+    fill_gaps(member, repository, contents)
+    has_full = any(one.is_full and time.time() - one.ended < FULL_SECONDS for one in contents.backups)
+    earlier = contents.damaged
     repository.run("backup", "--no-expire-auto", f"--type={'diff' if has_full and not earlier else 'full'}", timeout=None)
     # A damaged backup must not push a good one out.
     for one in reversed(earlier):
@@ -38,8 +40,15 @@ def take(member: Member) -> None:
 
 
 def fill_gaps(member: Member, repository: Repository, contents: Contents) -> None:
-    """A replica takes each segment as archived, although its primary may have been lost before that."""
+    """A replica takes each file as archived, although its primary may have been lost before that.
+
+    A restore also needs the history of a timeline that is older than the backups.
+    """
     wal, archived = member.data / "pg_wal", repository.segments(contents)
+    timelines = repository.timelines(contents)
+    for history in sorted(wal.glob("????????.history")):
+        if history.stat().st_size and int(history.stem, 16) not in timelines:
+            repository.run("archive-push", str(history))
     oldest = min((name[8:] for name in archived), default="G")
     for name in sorted({path.stem for path in wal.glob("archive_status/*.done")} - archived):
         if SEGMENT.fullmatch(name) and name[8:] > oldest and (wal / name).exists():
@@ -85,8 +94,9 @@ class Backups:
             return LOOK_SECONDS
         try:
             take(member)
-        finally:
+        except (Failure, OSError, subprocess.TimeoutExpired):
             self.tried = {timeline: time.monotonic() + RETRY_SECONDS}
+            raise
         return 0
 
 

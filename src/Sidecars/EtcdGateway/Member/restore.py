@@ -1,15 +1,18 @@
 """The steps of `mkctl postgres restore` on a host. Each may be repeated, and none deletes the database's data.
 
 usage: python3 restore.py NAME STAMP check|prepare [TIME]     TIME as in 2027-01-03 08:15:00.000000+00:00
-       python3 restore.py NAME STAMP set-aside|install
+       python3 restore.py NAME STAMP set-aside|install        STAMP is the job's beginning, a dash, and its number
 """
 import contextlib
+import json
 import os
 import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from datetime import UTC, datetime
 from pathlib import Path
@@ -20,6 +23,7 @@ from postgres import HOME, VERSIONS, Failure, Server, run, version_of
 from repository import Backup, Contents, Repository
 
 TARGET_MISSED = "recovery ended before configured recovery target was reached"
+ARCHIVING_SECONDS, JOB_LOOK_SECONDS = 30, 2
 LAST_COMMIT = re.compile(r"last completed transaction was at log time (.*)")
 
 
@@ -58,7 +62,7 @@ class Restore:
     def check(self) -> None:
         if self.target and self.moment > time.time():
             raise Failure("that time is in the future")
-        _, backup, _ = self.choose()
+        contents, backup, _ = self.choose()
         run("mkdir", "-p", HOME)
         self.remove_leftovers()
         if os.path.ismount(self.data) or self.data.is_symlink():
@@ -69,11 +73,28 @@ class Restore:
                               f"contents away on all hosts")
         if shutil.disk_usage(HOME).free < backup.size * 1.1:
             raise Failure(f"{HOME} has no room for the {backup.size >> 20} MB of the backup beside the present data")
-        # A recovery stops only at a commit after its target. The database may well be down.
-        with contextlib.suppress(Failure, OSError, subprocess.TimeoutExpired):
+        if not self.archive_present(contents) and not self.target:
+            raise Failure(f"its latest writes are not archived, and would be lost: repair the archiving, or give them "
+                          f"up with 'mkctl disable {self.name}-patroni'")
+
+    def archive_present(self, contents: Contents) -> bool:
+        """Returns False if a primary with the same data runs here, and does not archive its WAL.
+
+        The commit is for a restore to a time, which stops only at a later one.
+        """
+        try:
             port = (self.data / "postmaster.pid").read_text().splitlines()[3]
-            Server(VERSIONS / version_of(self.data) / "bin", port).execute(
-                "set synchronous_commit = local; select txid_current(); select pg_switch_wal()")
+            server = Server(VERSIONS / version_of(self.data) / "bin", port)
+            system, _, segment = server.execute("""set synchronous_commit = local;
+                select system_identifier from pg_control_system(); select txid_current();
+                select pg_walfile_name(pg_switch_wal() - 1)""").split()
+        except (Failure, OSError, subprocess.TimeoutExpired):
+            return True
+        for _ in range(ARCHIVING_SECONDS):
+            if system != contents.system or not (self.data / f"pg_wal/archive_status/{segment}.ready").exists():
+                return True
+            time.sleep(1)
+        return False
 
     def remove_leftovers(self) -> None:
         for folder in HOME.glob(f"{self.name}.restored-*"):
@@ -154,7 +175,21 @@ class Restore:
             move(self.restored, self.data)
 
 
+def end_with_job(job: str) -> None:
+    """A recovery that nobody waits for would fill the disk, and keep the next one from beginning."""
+    while True:
+        time.sleep(JOB_LOOK_SECONDS)
+        with contextlib.suppress(OSError, ValueError, subprocess.SubprocessError):
+            jobs = json.loads(subprocess.check_output(["mkctl", "job", "list", "-o", "json"], stderr=subprocess.DEVNULL))
+            if any(str(one["id"]) == job and one["state"] != "JOB_STATE_RUNNING" for one in jobs.get("jobs", [])):
+                os.kill(os.getpid(), signal.SIGTERM)
+                return
+
+
 def main(name: str, stamp: str, step: str, *target: str) -> None:
+    if step == "prepare":
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit("the restore was cancelled"))
+        threading.Thread(target=end_with_job, args=[stamp.rpartition("-")[2]], daemon=True).start()
     restore = Restore(name, stamp, *target)
     steps = {"check": restore.check, "prepare": restore.prepare, "set-aside": restore.set_aside,
              "install": restore.install}
