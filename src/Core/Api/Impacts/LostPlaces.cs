@@ -1,3 +1,4 @@
+using Microkernel.Model;
 using Microkernel.Scheduling.Plans;
 using Microkernel.V1;
 using Kind = Microkernel.V1.Object.SpecOneofCase;
@@ -16,7 +17,8 @@ internal sealed class LostPlaces(PlanComparison change)
 
     public Impact Of(Interruption end, Shortfall shortfall)
     {
-        var cause = _consent.AsksToStop(end, shortfall) ? ImpactCause.Requested
+        var cause = _consent.AsksToStop(end, shortfall) || IsPartOfDisabledDatabase(end, shortfall)
+            ? ImpactCause.Requested
             : _consent.DrainsOnlyHost(end) ? ImpactCause.Pinned
             : CauseOf(end, shortfall);
         if (_takesLastHost && cause is not (ImpactCause.Requested or ImpactCause.Pinned))
@@ -60,6 +62,14 @@ internal sealed class LostPlaces(PlanComparison change)
             $", and {constraint} rules out another node. Fix that first",
         _ => ". Fix that first",
     };
+
+    private bool IsPartOfDisabledDatabase(Interruption end, Shortfall shortfall) =>
+        shortfall.Cause == ShortfallCause.Disabled && DatabaseOf(end.Resource) is { } database
+        && database == DatabaseOf(shortfall.Resource);
+
+    private string? DatabaseOf(string resource) => change.After.Find(Kind.Resource, resource) is { } part
+        ? Databases.Of(part, other => change.After.Find(Kind.Resource, other))?.Name
+        : null;
 
     private bool WasEnabled(string resource) =>
         change.Before.Find(Kind.Resource, resource) is { } old && !change.Before.IsDisabled(old);

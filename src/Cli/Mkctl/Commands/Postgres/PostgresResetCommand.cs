@@ -40,7 +40,7 @@ internal sealed class PostgresResetCommand : ClusterCommand
         {
             throw new CommandFailure(
                 ExitCodes.Refused, $"{name} is running.",
-                $"Stop it first: mkctl disable {name}-patroni --force --wait");
+                $"Stop it first: mkctl disable {name}-patroni --wait");
         }
 
         var node = gateway.Nodes.FirstOrDefault()
