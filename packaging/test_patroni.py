@@ -11,7 +11,7 @@ from unittest import mock
 sys.path.append(str(Path(__file__).parent.parent / "src/Sidecars/EtcdGateway/Member"))
 
 from bounded_stop import signal_for
-from decisions import (MB, Disk, Streak, has_gone_back, has_missed_wal, is_outdated, last_used_timeline,
+from decisions import (MB, Disk, Streak, admits_postgres, has_gone_back, has_missed_wal, is_outdated, last_used_timeline,
                        may_be_replaced, must_drop_slot, must_drop_users_slot, newest)
 from postgres import describe_copy, rules_in
 from recopy import Recopy
@@ -67,6 +67,11 @@ class StopTests(unittest.TestCase):
 
 
 class RoleTests(unittest.TestCase):
+    def test_postgres_needs_a_rule_of_its_own_if_the_first_local_one_asks_for_a_password(self):
+        for expected, rules in [(True, ["local replication r md5", "local all all peer"]), (False, ["host all all ::1/128 trust"]),
+                                (True, ["local all postgres peer map=admins"]), (False, ["local all all md5", "local all all peer"])]:
+            self.assertEqual(expected, admits_postgres(rules), rules)
+
     def test_verifier_accepts_only_its_own_password(self):
         verifiers = [verifier_of("own", b"salt"), verifier_of("own", b"pepper", 8192), verifier_of("other", b"salt"),
                      "md5" + "0" * 32, None]

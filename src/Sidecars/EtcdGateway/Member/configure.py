@@ -21,6 +21,7 @@ import access_rules
 import adoption
 import first_start
 import last_stop
+from decisions import admits_postgres
 from postgres import VERSIONS, Failure, installed_versions, missing_packages, version_of
 from repository import Repository
 from store import Store, StoreError
@@ -150,14 +151,16 @@ def read_usable(folder):
 
 
 def admit_members(settings):
-    """A host may send from another of its addresses, as while it has a service's."""
+    """No password of a user's is needed. A host may send from another of its addresses, as while it has a service's."""
     postgres = settings["postgresql"]
     replication, rewind = (postgres["authentication"][key]["username"] for key in ("replication", "rewind"))
     hosts = [f"{address}/{128 if ':' in address else 32}" for address in settings["microkernel"]["hosts"].values()]
     own = [f"hostssl {who} {where} scram-sha-256"
            for who in (f"replication {replication}", f"postgres {rewind}") for where in [*hosts, "samenet"]]
-    if postgres.get("pg_hba"):
-        postgres["pg_hba"] = [*(rule for rule in own if rule not in postgres["pg_hba"]), *postgres["pg_hba"]]
+    own.append(f"local replication {replication} scram-sha-256")
+    if rules := postgres.get("pg_hba"):
+        local = [] if admits_postgres(rules) else ["local all postgres peer"]
+        postgres["pg_hba"] = [*local, *(rule for rule in own if rule not in rules), *rules]
 
 
 def begin_with_declared(settings, folder):

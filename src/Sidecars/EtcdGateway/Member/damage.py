@@ -28,6 +28,7 @@ class Damage:
         self.errand = Errand()
         self.found: tuple[int, list[str]] = (0, [])
         self.occasion: tuple[int, int] = (0, 0)
+        self.has_sound_primary = False
 
     @staticmethod
     def identity_of(member: Member) -> int:
@@ -54,9 +55,19 @@ class Damage:
             found &= self.read(member, facts)
         # A primary reads no pages, so it keeps what it has found as a replica.
         found |= {BAD_PAGE} & {*self.findings(member, None)} if not facts["is_replica"] else set()
-        self.found = identity, sorted(found)[:3]
+        self.found, self.has_sound_primary = (identity, sorted(found)[:3]), False
+        if found and facts["is_replica"]:
+            self.verify_primary(member, facts)
         pause = 0 if found else PAUSE_FACTOR * (time.monotonic() - began)
         return min(max(PAUSE_SECONDS_MIN, pause), PAUSE_SECONDS_MAX)
+
+    def verify_primary(self, member: Member, facts: dict[str, Any]) -> None:
+        """This copy may have the only good version of a page. The primary reports what is found in it."""
+        keys = member.store.read()
+        if not keys.read(f"keepers/{keys.text('leader')}").get("damage"):
+            if facts["has_checksums"]:
+                self.read_pages(member, member.primary(keys, member.accounts["replication"]))
+            self.has_sound_primary = True
 
     def read(self, member: Member, facts: dict[str, Any]) -> set[str]:
         found: set[str] = set()
@@ -66,7 +77,7 @@ class Damage:
                           if row["is_certain"] or (facts["is_replica"] and self.is_only_on_primary(member, row["path"]))}
         if facts["is_replica"] and facts["has_checksums"] and not found:
             with self.noting(found):
-                self.read_pages(member)
+                self.read_pages(member, Server(member.programs, member.port, **member.accounts["replication"]))
         return found
 
     @staticmethod
@@ -88,9 +99,9 @@ class Damage:
             f"select 1 from pg_sleep(2) where pg_last_wal_replay_lsn() >= '{theirs['position']}' and {size} = 0"))
 
     @staticmethod
-    def read_pages(member: Member) -> None:
-        """A base backup verifies the checksums. On a primary, it would also force a checkpoint."""
+    def read_pages(member: Member, server: Server) -> None:
+        """A base backup verifies the checksums. On a primary, it also forces a checkpoint."""
         target = ["--target=blackhole"] if float(version_of(member.data)) >= BLACKHOLE_SINCE else ["-D-", "-Ft"]
         run("sh", "-c", 'exec "$@" >/dev/null', "sh", Path(member.programs, "pg_basebackup"), *target, "-w",
             "--wal-method=none", "--no-manifest", "--checkpoint=fast", "--max-rate=50M", timeout=None,
-            **Server(member.programs, member.port, **member.accounts["replication"]).variables)
+            **server.variables)

@@ -67,6 +67,12 @@ def may_be_replaced(node, keys, is_damaged=False):
             and is_spare and keys.read("sync").get("leader") in (leader, None))
 
 
+def admits_postgres(rules):
+    """Whether pg_hba lets the user postgres in without a password, so that no rule has to come before."""
+    first = next((words for words in map(str.split, rules) if words[:1] == ["local"] and words[1:2] != ["replication"]), [])
+    return first[1:3] in (["all", "postgres"], ["all", "all"]) and first[3:4] in (["peer"], ["ident"], ["trust"])
+
+
 def is_outdated(request, keys):
     """Whether the primary under which a restart was requested is gone. This member may now be the one that serves."""
     return not 0 < keys.revision("leader") < keys.revision(request)

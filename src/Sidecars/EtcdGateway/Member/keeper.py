@@ -192,7 +192,7 @@ class Keeper:
         member = self.member
         self.recopy.look(member, self.keys, self.facts)
         is_damaged = self.facts and self.facts["is_replica"] and self.damage.findings(member, self.facts)
-        if is_damaged and may_be_replaced(member.node, self.keys, is_damaged=True):
+        if is_damaged and self.damage.has_sound_primary and may_be_replaced(member.node, self.keys, is_damaged=True):
             self.recopy.replace(member, is_usable=True, is_damaged=True)
 
     def restart(self):
