@@ -40,7 +40,11 @@ def hurry(data: Path, role: str) -> None:
                 if waited > READER_SECONDS * 10:
                     return
                 continue
-            for process, title in processes.titles_of(postmaster).items():
+            titles = processes.titles_of(postmaster)
+            # A client that has connected and says nothing has no title.
+            for process in {*processes.children_of(postmaster)} - {*titles} if waited >= READER_SECONDS else []:
+                os.kill(process, signal.SIGTERM)
+            for process, title in titles.items():
                 if request := signal_for(title, role, waited):
                     os.kill(process, request)
                 elif b" archiver" in title and waited >= ARCHIVER_SECONDS:
