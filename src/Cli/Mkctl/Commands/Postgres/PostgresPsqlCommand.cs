@@ -45,7 +45,7 @@ internal sealed class PostgresPsqlCommand : ClusterCommand
     /// <inheritdoc/>
     public override IReadOnlyList<(string Line, string Remark)> Examples =>
     [
-        ("mkctl postgres psql pg", "If postgres has another password than at first, run it on the primary's host."),
+        ("mkctl postgres psql pg", "If you have changed the password, run it on the primary's host."),
         ("mkctl postgres psql pg -- -d shop -c 'table orders'", "Runs one query."),
     ];
 
