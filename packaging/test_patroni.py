@@ -13,6 +13,7 @@ sys.path.append(str(Path(__file__).parent.parent / "src/Sidecars/EtcdGateway/Mem
 from bounded_stop import signal_for
 from decisions import (MB, Disk, Streak, admits_postgres, has_gone_back, has_missed_wal, is_outdated, last_used_timeline,
                        may_be_replaced, must_drop_slot, must_drop_users_slot, newest)
+from errand import Errand
 from postgres import describe_copy, rules_in
 from recopy import Recopy
 from repository import Backup
@@ -200,6 +201,15 @@ class TimelineTests(unittest.TestCase):
             Path(f"{link}.real").symlink_to("/bin/true")
             subprocess.run([link, "-D", folder, "--config-file=postgresql.conf"], check=True)
             self.assertEqual(["00000008", "00000009"], sorted(path.stem for path in wal.iterdir()))
+
+
+class ErrandTests(unittest.TestCase):
+    def test_work_is_repeated_before_its_turn_only_for_a_new_occasion(self):
+        errand, done = Errand(), []
+        for occasion in "aabb":
+            errand.tend(occasion, lambda occasion=occasion: done.append(occasion) or 86400)
+            errand.thread.join()
+        self.assertEqual(["a", "b"], done)
 
 
 class StreakTests(unittest.TestCase):

@@ -24,7 +24,7 @@ def take(member: Member) -> None:
     member.server.execute("checkpoint", timeout=None)
     if not contents:
         repository.run("stanza-create")
-    contents = repository.read()
+        contents = repository.read()
     if not contents:
         raise Failure("pgBackRest has created no stanza")
     fill_gaps(member, repository, contents)
@@ -61,17 +61,13 @@ class Backups:
     def __init__(self) -> None:
         self.errand = Errand()
         self.report: dict[str, Any] = {}
-        self.occasion: tuple[bool, int] | None = None
         self.tried: dict[int, float] = {}
 
     def look(self, member: Member, facts: dict[str, Any]) -> None:
         if not Repository(member.settings["scope"]).settings.exists():
-            self.report, self.occasion = {}, None
+            self.report, self.errand.occasion = {}, None
             return
-        occasion = (facts["archives"], facts["timeline"])
-        if occasion != self.occasion and not self.errand.thread.is_alive():
-            self.occasion, self.errand.due = occasion, 0
-        self.errand.tend(lambda: self.watch(member, facts))
+        self.errand.tend((facts["archives"], facts["timeline"]), lambda: self.watch(member, facts))
 
     def watch(self, member: Member, facts: dict[str, Any]) -> float:
         try:

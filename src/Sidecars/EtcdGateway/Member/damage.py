@@ -27,7 +27,6 @@ class Damage:
     def __init__(self) -> None:
         self.errand = Errand()
         self.found: tuple[int, list[str]] = (0, [])
-        self.occasion: tuple[int, int] = (0, 0)
         self.has_sound_primary = False
 
     @staticmethod
@@ -42,10 +41,7 @@ class Damage:
         return [*(found if identity == self.identity_of(member) else []), *[BAD_PAGE] * bool(has_met_bad_page)]
 
     def look(self, member: Member, facts: dict[str, Any]) -> None:
-        occasion = (self.identity_of(member), facts["bad_pages"])
-        if occasion != self.occasion and not self.errand.thread.is_alive():
-            self.occasion, self.errand.due = occasion, 0
-        self.errand.tend(lambda: self.verify(member, facts))
+        self.errand.tend((self.identity_of(member), facts["bad_pages"]), lambda: self.verify(member, facts))
 
     def verify(self, member: Member, facts: dict[str, Any]) -> float:
         """What a concurrent write or DROP has caused is gone at the second reading."""
