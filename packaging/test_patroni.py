@@ -17,7 +17,7 @@ from errand import Errand
 from postgres import describe_copy, rules_in
 from recopy import Recopy
 from repository import Backup
-from restore import backup_for, timeline_at
+from restore import backup_for, first_foreign, timeline_at
 from roles import accepts, verifier_of
 from store import Keys, encode
 
@@ -94,6 +94,14 @@ class RestoreTests(unittest.TestCase):
         self.assertEqual("first", backup_for(45, 103, {1: 200, 2: 250}, self.BACKUPS).label)
         self.assertEqual("abandoned", backup_for(35, 2, {1: 200}, self.BACKUPS).label)
         self.assertIsNone(backup_for(10.5, 1, {}, self.BACKUPS))
+
+    def test_timelines_of_a_copy_that_ran_beside_the_database_are_left_out(self):
+        began, none = {2: 1000, 3: 2000, 4: 2500}, float("inf")
+        for expected, signs, own in [
+                (none, {1: 990, 2: 1990, 3: 2490, 4: 9000}, 0), (none, {2: 2030}, 2), (none, {}, 0),
+                (3, {2: 9000, 4: 3000}, 0), (3, {2: 5000, 4: 9000}, 2), (none, {2: 5000, 4: 9000}, 0),
+                (none, {2: 9000, 4: 3000}, 4)]:
+            self.assertEqual(expected, first_foreign(began, signs, own), (signs, own))
 
 
 class RestartTests(unittest.TestCase):

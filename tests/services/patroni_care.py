@@ -6,7 +6,7 @@ import time
 from contextlib import contextmanager
 
 from databases import PASSWORD, PRIMARY
-from lab import FOLDER, ROOT, each, offer_packages, until
+from lab import FOLDER, ROOT, each, until
 from patroni_trial import PatroniTrial
 from trial import expect
 
@@ -475,20 +475,3 @@ class AdoptedTrial(CareTrial):
         connect = f"PGPASSWORD={PASSWORD} psql -c ''"
         primary.run(f"{connect} -h 127.0.0.1 -U postgres")
         expect(not primary.succeeds(f"{connect} -h {self.database.address} -U shop postgres"), "its rules are wider")
-
-
-class UpgradedTrial(CareTrial):
-    steps = ["upgrade", "delay_new_copy", "raise_setting", "hang_alone", "long_absence", "stale_copy", "recreate"]
-    planned = [*CareTrial.planned, "upgrade"]
-
-    def upgrade(self, primary, _):
-        first, started = self.last_number(), self.ask(primary, "select pg_postmaster_start_time()")
-        offer_packages()
-        for host in self.hosts:
-            host.run("apt-get update && apt-get install --yes --only-upgrade 'microkernel*' mkctl")
-        # The old packages have links to their programs, so the path of the running core has not been replaced.
-        print(self.cluster.run("mkctl node upgrade --program /usr/sbin/microkerneld 2>&1"), flush=True)
-        print(self.await_status(f"PostgreSQL {self.database.address}:5432"), flush=True)
-        self.await_writes()
-        expect(self.ask(primary, "select pg_postmaster_start_time()") == started, "PostgreSQL was restarted")
-        expect(self.interruptions(first) == 0, "the upgrade has interrupted the client")

@@ -1,9 +1,10 @@
 """The steps for what people do with a database: subscribe to it, extend it, change it, back it up and restore it."""
 import json
+import re
 import time
 
 from databases import PASSWORD
-from lab import each, until
+from lab import each, offer_packages, until
 from patroni_care import STARTED, CareTrial, blocks
 from trial import expect
 
@@ -15,8 +16,9 @@ EXTENSIONS = "/usr/share/postgresql/17/extension"
 class UseTrial(CareTrial):
     steps = ["open_psql", "declare_setting", "warn_of_unlogged_table", "lack_extension", "change_passwords",
              "follow_with_subscriber", "hold_switchover_up", "damage_replica", "revert_after_crash",
-             "hang_in_maintenance", "back_up", "restore_to_a_time", "restore_after_failover", "rebuild"]
-    planned = [*CareTrial.planned, "declare_setting", "hold_switchover_up"]
+             "hang_in_maintenance", "tighten_rules", "keep_slot_without_alter_system", "back_up", "hang_archiver",
+             "rehearse", "cancel_restore", "restore_to_a_time", "restore_after_failover", "rebuild"]
+    planned = [*CareTrial.planned, "declare_setting", "hold_switchover_up", "tighten_rules", "hang_archiver"]
 
     def open_psql(self, *_):
         answers = each(self.hosts, lambda host: host.run(
@@ -103,7 +105,7 @@ class UseTrial(CareTrial):
         until("every row at the subscriber", lambda: wanted <= {*host.run(SUBSCRIBER, "table numbers").split()})
 
     def hold_switchover_up(self, primary, replica):
-        """A reader of the WAL and a client hang, and a query on the replica holds its replay up."""
+        """A reader of the WAL and a client hang, another is silent, and a query on the replica holds its replay up."""
         primary.run(f"""as() {{ runuser -u postgres -- "$@" >/dev/null 2>&1 & }}
             as psql -c 'select pg_sleep(600)'
             as env PGPASSWORD={PASSWORD} pg_recvlogical -h {self.database.address} -U shop -d shop --slot stuck \\
@@ -116,12 +118,47 @@ class UseTrial(CareTrial):
         replica.run("runuser -u postgres -- psql shop -c 'begin; table report; select pg_sleep(600)' >/dev/null 2>&1 &")
         until("the query", lambda: self.ask(replica, "select 1 from pg_stat_activity where wait_event = 'PgSleep'"))
         self.ask(primary, "drop table report")
+        primary.run("sleep 60 </dev/tcp/127.0.0.1/5432 >/dev/null 2>&1 &")
+        self.switch_over_in_time(primary, replica)
+        primary.run("pkill -KILL -x pg_recvlogical")
+        self.ask(replica, "select pg_drop_replication_slot('stuck')")
+
+    def switch_over_in_time(self, primary, replica):
         first = len(self.acknowledged())
         self.switchover(primary, replica)
         self.await_writes()
         expect(self.longest_pause(first) < SWITCHOVER_SECONDS_MAX, f"writes paused for {self.longest_pause(first)} s")
-        primary.run("pkill -KILL -x pg_recvlogical")
-        self.ask(replica, "select pg_drop_replication_slot('stuck')")
+
+    def tighten_rules(self, primary, replica):
+        """The user's rules admit the application, and nobody else."""
+        rules = "  pg_hba: [hostssl shop shop samenet scram-sha-256, local all all reject, host all all all reject]\n"
+        good = self.declare_settings(lambda text: re.sub(r"  pg_hba:\n( +- .*\n)+", rules, text))
+        until("the rules", lambda: all(
+            self.ask(host, "select 1 from pg_hba_file_rules where auth_method = 'reject'") for host in self.hosts))
+        self.switch_over_in_time(primary, replica)
+        self.settle()
+        self.declare_settings(lambda _: good)
+
+    def keep_slot_without_alter_system(self, *_):
+        """A move has to wait for the slot's copy."""
+        for host in self.hosts:
+            self.ask(host, "alter system reset hot_standby_feedback; select pg_reload_conf()")
+        self.cluster.run(f"{self.database.patronictl} edit-config --force -p allow_alter_system=off")
+        until("the setting", lambda: {self.ask(host, "show allow_alter_system") for host in self.hosts} == {"off"})
+        primary = self.database.serving()
+        replica, = set(self.hosts) - {primary}
+        keeper = replica.run("pgrep -f '[k]eeper.py'")
+        replica.run(f"kill -STOP {keeper}")
+        self.ask(primary, "select pg_create_logical_replication_slot('numbers', 'pgoutput', failover => true)")
+        until("the refusal", lambda: "cannot take it over" in self.preview(replica))
+        expect("slots numbers" in " ".join(self.cluster.run(f"! mkctl move patroni {replica} 2>&1").split()), "it moved")
+        replica.run(f"kill -CONT {keeper}")
+        self.await_slot()
+        self.switchover(primary, replica)
+        self.ask(replica, """select count(*) from pg_logical_slot_peek_binary_changes(
+            'numbers', null, 1, 'proto_version', '1', 'publication_names', 'numbers')""")
+        self.ask(replica, "select pg_drop_replication_slot('numbers')")
+        self.cluster.run(f"{self.database.patronictl} edit-config --force -p allow_alter_system=")
 
     def damage_replica(self, primary, replica):
         self.ask(primary, "create table cold as select generate_series(1, 10000); vacuum freeze analyze; checkpoint")
@@ -178,6 +215,33 @@ class UseTrial(CareTrial):
         before = len(self.backups())
         self.cluster.run("mkctl agent run patroni-backup run --yes")
         until("the job's backup", lambda: len(self.backups()) > before, pause=3)
+
+    def hang_archiver(self, primary, replica):
+        self.ask(primary, "alter system set archive_command = 'sleep 600'; select pg_reload_conf()")
+        until("the command", lambda: self.ask(primary, "select txid_current(); select pg_switch_wal()")
+              and primary.succeeds("pgrep -f '^sleep 600'"))
+        self.switch_over_in_time(primary, replica)
+        self.settle()
+        self.ask(primary, "alter system reset archive_command; select pg_reload_conf()")
+        self.await_backup()
+
+    def rehearse(self, _, replica):
+        """The check of a restore sees a host without data, as in another cluster, and then one without the storage."""
+        for hidden, words in (self.database.home, "another copy"), ("/srv/shared", "mount the same storage"):
+            refusal = replica.run(f"""! unshare --mount sh -ec 'mount -t tmpfs none {hidden}
+                python3 -B /usr/share/microkernel/patroni/restore.py patroni 0 check' 2>&1""")
+            expect(words in refusal, refusal)
+
+    def cancel_restore(self, primary, _):
+        """The recovery ends with its job, and the database starts again with the data that it had."""
+        primary.run("""mkctl postgres restore patroni --yes >/dev/null 2>&1 &
+            until pkill -STOP -f '[p]gbackrest .* archive-get'; do sleep 0.02; done""")
+        answer = self.cluster.run(f"mkctl job cancel {self.last_job()['id']} 2>&1")
+        expect("mkctl enable patroni-patroni" in " ".join(answer.split()), answer)
+        until("the recovery to end", lambda: primary.succeeds(
+            f"! pgrep -x 'postgres|pgbackrest' && ! ls {self.database.home} | grep restored"))
+        self.cluster.run("mkctl enable patroni-patroni")
+        self.await_backup()
 
     def backups(self):
         return json.loads(self.cluster.run(
@@ -251,3 +315,20 @@ class UseTrial(CareTrial):
         self.await_writes()
         expect(not (self.missing() - self.lost) & archived, "archived rows are lost")
         self.lost |= self.missing()
+
+
+class UpgradedTrial(UseTrial):
+    steps = ["upgrade", "delay_new_copy", "raise_setting", "hang_alone", "long_absence", "stale_copy", "recreate"]
+    planned = [*UseTrial.planned, "upgrade"]
+
+    def upgrade(self, primary, _):
+        first, started = self.last_number(), self.ask(primary, "select pg_postmaster_start_time()")
+        offer_packages()
+        for host in self.hosts:
+            host.run("apt-get update && apt-get install --yes --only-upgrade 'microkernel*' mkctl")
+        # The old packages have links to their programs, so the path of the running core has not been replaced.
+        print(self.cluster.run("mkctl node upgrade --program /usr/sbin/microkerneld 2>&1"), flush=True)
+        print(self.await_status(f"PostgreSQL {self.database.address}:5432"), flush=True)
+        self.await_writes()
+        expect(self.ask(primary, "select pg_postmaster_start_time()") == started, "PostgreSQL was restarted")
+        expect(self.interruptions(first) == 0, "the upgrade has interrupted the client")

@@ -279,6 +279,18 @@ public sealed class MemberWatchTests
         Assert.Equal("-INFINITY", After(0)!.Score);
     }
 
+    [Theory]
+    [InlineData("""{"slots":["copied"]}""", null)]
+    [InlineData("""{"slots":["copied","new"]}""", "it has no copy of the replication slots new yet")]
+    [InlineData("""{"slots":["copied","new"],"uncopyable_slots":["new"]}""", null)]
+    public void Replica_IsNoTargetOfAMove_UntilItHasEachSlotThatCanBeCopied(string primary, string? obstacle)
+    {
+        (_keys["keepers/n1"], _keys["keepers/n2"]) = (primary, """{"slots":["copied"]}""");
+        After(0);
+
+        Assert.Equal(obstacle, After(2)!.Obstacle?.Reason);
+    }
+
     [Fact]
     public void Replica_NamesWhatItsPromotionWouldLose()
     {

@@ -133,6 +133,12 @@ internal sealed class RestartDatabaseSteps(Job job, JobCalls calls) : JobSteps
             return BeginRound();
         }
 
+        // A member that has just started has yet to report its slots and locales.
+        if (members.Gateway.Obstacles.FirstOrDefault(one => one.Node == successor.Node) is { } obstacle)
+        {
+            return new JobStep.Wait($"{successor.Node} cannot take over: {obstacle.Reason}");
+        }
+
         Progress.Successor = successor.Node;
         return new JobStep.Enter(JobPhase.Moving);
     }

@@ -11,7 +11,7 @@ from typing import Any
 from errand import Errand
 from member import Member
 from postgres import Failure
-from repository import SEGMENT, Contents, Repository
+from repository import SEGMENT, SIGN_SECONDS, Contents, Repository
 
 FULL_SECONDS = 6.5 * 86400
 LOOK_SECONDS, RETRY_SECONDS = 60, 600
@@ -59,7 +59,7 @@ class Backups:
     """Watches the backups for the keeper, and takes one at once if there is none of the primary's timeline."""
 
     def __init__(self) -> None:
-        self.errand = Errand()
+        self.errand, self.signing = Errand(), Errand()
         self.report: dict[str, Any] = {}
         self.tried: dict[int, float] = {}
 
@@ -68,6 +68,13 @@ class Backups:
             self.report, self.errand.occasion = {}, None
             return
         self.errand.tend((facts["archives"], facts["timeline"]), lambda: self.watch(member, facts))
+        if facts["timeline"] and facts["archives"] and self.report.get("state") not in (None, "foreign"):
+            self.signing.tend(facts["timeline"], lambda: self.sign(member, facts))
+
+    @staticmethod
+    def sign(member: Member, facts: dict[str, Any]) -> float:
+        Repository(member.settings["scope"]).sign(facts["system"], facts["timeline"])
+        return float(SIGN_SECONDS)
 
     def watch(self, member: Member, facts: dict[str, Any]) -> float:
         try:

@@ -244,7 +244,8 @@ class Keeper:
             "unread": self.needs.unread(), "ignored": self.ignored_parameters(),
             "dropped_slots": sorted(name for name, when in self.dropped_at.items()
                                     if name not in own and time.monotonic() - when < DROP_REPORT_SECONDS),
-            "slots": sorted(own) if self.is_primary else self.copies.usable(member, facts, own),
+            "slots": slots.intact(own) if self.is_primary else self.copies.usable(member, facts, own),
+            "uncopyable_slots": slots.uncopyable(member, own),
             "costly_slots": sorted(name for name, slot in own.items()
                                    if slots.kept_by(slot, facts["position"]) > (disk.used + disk.free) / 8)}
         found = {**lists, "backup": self.backups.report, "unarchived": facts and facts["unarchived"]}

@@ -43,6 +43,13 @@ def version_of(data):
     return (data / "PG_VERSION").read_text().strip() if (data / "PG_VERSION").exists() else None
 
 
+def write_through(path: Path, content: bytes) -> None:
+    with path.open("wb") as file:
+        file.write(content)
+        file.flush()
+        os.fsync(file.fileno())
+
+
 def run(*words, text="", timeout=60, **variables):
     """Runs a program as postgres, and returns its output."""
     user = pwd.getpwnam("postgres")

@@ -3,13 +3,15 @@ import configparser
 import json
 import re
 import shlex
+import time
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from postgres import HOME, Failure, position_of, run
+from postgres import HOME, Failure, position_of, run, write_through
 
 SEGMENT = re.compile(r"[0-9A-F]{24}")
+SIGN_SECONDS, SILENCE_SECONDS = 20, 60
 
 
 @dataclass(frozen=True)
@@ -55,15 +57,22 @@ class Repository:
     def run(self, *words: str, timeout: int | None = 120) -> str:
         return str(run(*self.command, "--log-level-console=off", "--log-level-stderr=warn", *words, timeout=timeout))
 
-    def read(self) -> Contents | None:
-        """Returns None if it has nothing of this database yet."""
+    def require_directory(self) -> Path | None:
+        """Returns None if its settings name another kind of storage, which only pgBackRest can reach."""
         settings = configparser.ConfigParser(interpolation=None, strict=False)
         try:
             settings.read(self.settings)
-            if {*settings["global"]}.isdisjoint(["repo1-type", "repo1-host"]):
-                require_shared(Path(settings["global"]["repo1-path"]))
+            if settings["global"].get("repo1-type", "posix") not in ("posix", "cifs") or "repo1-host" in settings["global"]:
+                return None
+            directory = Path(settings["global"]["repo1-path"])
         except (configparser.Error, KeyError):
             raise Failure(f"{self.settings} has no repo1-path in a section [global]") from None
+        require_shared(directory)
+        return directory
+
+    def read(self) -> Contents | None:
+        """Returns None if it has nothing of this database yet."""
+        self.require_directory()
         stanza, = json.loads(self.run("info", "--output=json"))
         if stanza["status"]["code"] == 99:
             raise Failure(" ".join(stanza["repo"][0]["status"]["message"].split()))
@@ -89,3 +98,17 @@ class Repository:
         """The position at which the history of a timeline leaves each earlier one."""
         text = self.run("repo-get", f"{contents.archive}/{timeline:08X}.history") if timeline > 1 else ""
         return {int(number): position_of(end) for number, end in re.findall(r"^(\d+)\s+(\S+)", text, re.MULTILINE)}
+
+    def sign(self, system: str, timeline: int) -> None:
+        """Shows other clusters that a primary archives here. An idle one writes no WAL that would show it."""
+        if directory := self.require_directory():
+            new = directory / f"primaries/{system}/{timeline:08X}.new"
+            new.parent.mkdir(parents=True, exist_ok=True)
+            write_through(new, f"{time.time():.0f}\n".encode())
+            new.replace(new.with_suffix(""))
+
+    def signs(self, contents: Contents) -> dict[int, int]:
+        """When each timeline last had a primary."""
+        folder = f"primaries/{contents.system}"
+        names = self.run("repo-ls", "--filter=^[0-9A-F]{8}$", folder).split()
+        return {int(name, 16): int(self.run("repo-get", "--raw", f"{folder}/{name}")) for name in names}

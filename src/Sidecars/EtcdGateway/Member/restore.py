@@ -19,12 +19,22 @@ from pathlib import Path
 
 import processes
 from adoption import move
-from postgres import HOME, VERSIONS, Failure, Server, run, version_of
-from repository import Backup, Contents, Repository
+from postgres import HOME, VERSIONS, Failure, Server, describe_copy, run, version_of
+from repository import SILENCE_SECONDS, Backup, Contents, Repository
 
 TARGET_MISSED = "recovery ended before configured recovery target was reached"
 ARCHIVING_SECONDS, JOB_LOOK_SECONDS = 30, 2
 LAST_COMMIT = re.compile(r"last completed transaction was at log time (.*)")
+
+
+def first_foreign(began: dict[int, int], signs: dict[int, int], own: int) -> float:
+    """The first timeline that a restored copy began while this database still had a primary; infinity if none did.
+
+    Without data of one's own, this database is the one that had a primary last.
+    """
+    line = own or max(signs, key=signs.__getitem__, default=0)
+    rivals = (number for number, since in began.items() if number > line and since + SILENCE_SECONDS < signs.get(line, 0))
+    return min(rivals, default=float("inf"))
 
 
 def timeline_at(moment: float, began: dict[int, int], backups: list[Backup]) -> int:
@@ -48,12 +58,28 @@ class Restore:
         self.aside: Path = HOME / f"{name}.before-{stamp}"
         self.restored: Path = HOME / f"{name}.restored-{stamp}"
 
+    def own_timeline(self, contents: Contents) -> int:
+        """That of the present data; 0 if it is unreadable, or of another database."""
+        with contextlib.suppress(Failure, OSError):
+            copy = describe_copy(VERSIONS / str(version_of(self.data)) / "bin", self.data)
+            if copy and copy["system"] == contents.system:
+                return int(copy["timeline"])
+        return 0
+
+    def timelines(self, contents: Contents) -> tuple[dict[int, int], list[Backup]]:
+        """When each timeline of this database began, and their backups."""
+        began = self.repository.timelines(contents)
+        end = first_foreign(began, self.repository.signs(contents), self.own_timeline(contents))
+        return ({number: since for number, since in began.items() if number < end},
+                [one for one in contents.backups if one.timeline < end])
+
     def choose(self) -> tuple[Contents, Backup, int]:
         contents = self.repository.read()
         if not contents or not contents.backups:
             raise Failure(f"the directory in {self.repository.settings} has no backup of {self.name}")
-        timeline = timeline_at(self.moment, self.repository.timelines(contents), contents.backups)
-        backup = backup_for(self.moment, timeline, self.repository.ancestors(contents, timeline), contents.backups)
+        began, backups = self.timelines(contents)
+        timeline = timeline_at(self.moment, began, backups)
+        backup = backup_for(self.moment, timeline, self.repository.ancestors(contents, timeline), backups)
         if not backup:
             first = datetime.fromtimestamp(contents.backups[0].ended, UTC)
             raise Failure(f"no backup leads to that time; the oldest ended at {first:%F %T} UTC")
@@ -63,6 +89,7 @@ class Restore:
         if self.target and self.moment > time.time():
             raise Failure("that time is in the future")
         contents, backup, _ = self.choose()
+        self.require_no_other_primary(contents)
         run("mkdir", "-p", HOME)
         self.remove_leftovers()
         if os.path.ismount(self.data) or self.data.is_symlink():
@@ -76,6 +103,16 @@ class Restore:
         if not self.archive_present(contents) and not self.target:
             raise Failure(f"its latest writes are not archived, and would be lost: repair the archiving, or give them "
                           f"up with 'mkctl disable {self.name}-patroni'")
+
+    def require_no_other_primary(self, contents: Contents) -> None:
+        """Two copies would begin timelines of the same number, and expire each other's backups."""
+        own, first, began = self.own_timeline(contents), self.repository.signs(contents), time.time()
+        others = {number: min(last, began) for number, last in first.items() if number > own}
+        while time.time() < max(others.values(), default=0) + SILENCE_SECONDS:
+            time.sleep(JOB_LOOK_SECONDS)
+            if any(number > own and last != first.get(number) for number, last in self.repository.signs(contents).items()):
+                raise Failure(f"another copy of {self.name} is running, and writes to these backups: stop it, or "
+                              f"rehearse with a copy of the backups")
 
     def archive_present(self, contents: Contents) -> bool:
         """Returns False if a primary with the same data runs here, and does not archive its WAL.
@@ -119,7 +156,7 @@ class Restore:
         for number in sorted({*range(timeline + 1, max(began, default=0))} - {*began}):
             run("touch", self.restored / f"pg_wal/{number:08X}.history")
         # If nothing was committed between the target and a failover, the recovery stops only after that failover.
-        later = [number for number in sorted(began) if number > timeline]
+        later = sorted(self.timelines(contents)[0])
         while not (reached := self.recover(timeline)):
             later = [number for number in later if number > timeline]
             if not later:

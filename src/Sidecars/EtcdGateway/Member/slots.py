@@ -4,7 +4,6 @@ Patroni's permanent slots would not do. It creates one again that a user has dro
 and its reader would then miss changes without an error.
 """
 import contextlib
-import os
 import re
 import shutil
 import time
@@ -12,7 +11,7 @@ from typing import Any
 
 from decisions import Disk, complete_copies, is_held, must_drop_users_slot, slot_of
 from member import Member
-from postgres import position_of, version_of
+from postgres import position_of, version_of, write_through
 from store import Keys
 
 Slots = dict[str, dict[str, Any]]
@@ -57,8 +56,25 @@ def limit(member: Member, slots: Slots, position: int, disk: Disk) -> list[str]:
     return spent
 
 
+def intact(slots: Slots) -> list[str]:
+    return sorted(name for name, slot in slots.items() if slot["wal_status"] != "lost")
+
+
+def uncopyable(member: Member, slots: Slots) -> list[str]:
+    return sorted(name for name, slot in slots.items()
+                  if slot["database"] and float(version_of(member.data)) < LOGICAL_COPIES_SINCE)
+
+
 def set_to(member: Member, name: str, value: str) -> None:
-    member.server.execute(f"alter system set {name} = {value}; select pg_reload_conf()")
+    """An empty value resets it. Where ALTER SYSTEM is turned off, PostgreSQL leaves its file to other programs."""
+    if member.server.execute("select current_setting('allow_alter_system', true)").strip() == "off":
+        path = member.data / "postgresql.auto.conf"
+        others = re.sub(rb"(?im)^\s*" + name.encode() + rb"\b.*\n?", b"", path.read_bytes()).rstrip()
+        write_through(path.with_suffix(".new"), others + (f"\n{name} = '{value}'\n" if value else "\n").encode())
+        path.with_suffix(".new").replace(path)
+    else:
+        member.server.execute(f"alter system set {name} = '{value}'" if value else f"alter system reset {name}")
+    member.server.execute("select pg_reload_conf()")
 
 
 def tune(member: Member, keys: Keys, facts: dict[str, Any], slots: Slots) -> None:
@@ -69,7 +85,7 @@ def tune(member: Member, keys: Keys, facts: dict[str, Any], slots: Slots) -> Non
     wanted = sorted(map(slot_of, complete_copies(keys) - {member.node.lower()})) if awaits else []
     awaited = [name for name in (facts["awaited"] or "").split(",") if name]
     if awaited != wanted and set(awaited) <= of_members(member, keys):
-        set_to(member, "synchronized_standby_slots", f"'{','.join(wanted)}'" if wanted else "default")
+        set_to(member, "synchronized_standby_slots", ",".join(wanted))
 
 
 class Copies:
@@ -139,10 +155,7 @@ class Copies:
         folder = member.data / "pg_replslot" / name
         partial = folder.with_suffix(".tmp")
         partial.mkdir(0o700, exist_ok=True)
-        with (partial / "state").open("wb") as file:
-            file.write(state)
-            file.flush()
-            os.fsync(file.fileno())
+        write_through(partial / "state", state)
         with contextlib.suppress(FileNotFoundError):
             shutil.rmtree(folder)
         partial.rename(folder)

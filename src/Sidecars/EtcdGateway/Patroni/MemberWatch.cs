@@ -63,7 +63,7 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         {
             Detail = DetailOf(keys, verdict),
             // It keeps its score, because after the loss of the primary it is better than none.
-            Obstacle = takeover.Difference is { } difference ? new(Takeover.Code, difference) : null,
+            Obstacle = takeover.Obstacle is { } obstacle ? new(Takeover.Code, obstacle) : null,
             Problem = takeover.ProblemOf(resource) ?? fault ?? problems.WarningOf(keys),
             Caveat = takeover.Losses,
             PendingSettings = keys.PendingSettingsOf(node) ?? "",

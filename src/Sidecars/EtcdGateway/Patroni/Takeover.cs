@@ -17,12 +17,18 @@ internal sealed class Takeover(PatroniKeys keys, string replica)
         : OnlyHere("unread") is [_, ..] unread ? $"its PostgreSQL cannot read {List(unread)}"
         : null;
 
+    /// <summary>Why a planned switchover has to wait; null if it need not.</summary>
+    public string? Obstacle => Difference
+        ?? (MissingSlots.Except(keys.FindingsOf(keys.Leader, "uncopyable_slots")).ToArray() is [_, ..] slots
+            ? $"it has no copy of the replication slots {List(slots)} yet"
+            : null);
+
     /// <summary>What its promotion would lose; empty for nothing.</summary>
     public string Losses
     {
         get
         {
-            var slots = keys.FindingsOf(keys.Leader, "slots").Except(keys.FindingsOf(replica, "slots")).ToArray();
+            var slots = MissingSlots;
             var tables = keys.FindingsOf(replica, "unlogged");
             string?[] losses =
             [
@@ -32,6 +38,9 @@ internal sealed class Takeover(PatroniKeys keys, string replica)
             return keys.Leader is null || keys.Leader == replica ? "" : string.Join(", and ", losses.OfType<string>());
         }
     }
+
+    private string[] MissingSlots =>
+        [.. keys.FindingsOf(keys.Leader, "slots").Except(keys.FindingsOf(replica, "slots"))];
 
     public static string List(IEnumerable<string> names) =>
         string.Join(", ", names.Take(NamesMax)) + (names.Skip(NamesMax).Any() ? " and more" : "");
