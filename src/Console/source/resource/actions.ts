@@ -12,7 +12,9 @@ import { changing, edit, label, stopping } from "../configuration/actions";
 import { remove } from "../configuration/remove";
 import type { Action, Offer } from "../components/question";
 import { count, some } from "../components/words";
+import { backupOffer } from "../jobs/databaseJobs";
 import { ban, bansOf, unban } from "./bans";
+import { isDatabase } from "./database";
 import { awaitMoves } from "./moveOutcome";
 import { reloadOffers, restart, restartFromPart } from "./restart";
 import { placesOf, promotedOn, specOfWhole, titleOfWhole, type Whole } from "./whole";
@@ -172,6 +174,7 @@ export function resourceOffers(chosen: readonly Whole[]): Offer[] {
     ...(only ? restartFromPart(only) : []),
     ...of(runs, restart),
     ...(only ? reloadOffers(only) : []),
+    ...(only?.kind === "resource" && only.members.some(isDatabase) ? [backupOffer(only.name)] : []),
     ...of(() => true, ban),
     ...of(({ name }) => bansOf([name]).length > 0, unban),
     ...(mayGroup

@@ -116,11 +116,11 @@ function Steps({ recipe }: { recipe: Recipe }) {
   );
 }
 
-function Done({ recipe: { result }, values }: { recipe: Recipe; values: Values }) {
+function Done({ recipe: { result, done }, values }: { recipe: Recipe; values: Values }) {
   const [kind, name] = result(values);
   return (
     <>
-      <PageHeading title={`${name} is created`} />
+      <PageHeading title={done?.(values) ?? `${name} is created`} />
       <div class="actions">
         <a class="button main" href={to(kind, name)}>
           Show {name}

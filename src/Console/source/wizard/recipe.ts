@@ -41,6 +41,8 @@ export interface Recipe {
   needs: (values: Values) => readonly string[];
   /** What to look at once it is created. */
   result: (values: Values) => readonly [kind: "group" | "resource", name: string];
+  /** What to say then. Default: that the result is created. */
+  done?: (values: Values) => string;
 }
 
 /** Says which of some nodes lack a driver that a recipe needs. The drivers of an absent node are not known. */

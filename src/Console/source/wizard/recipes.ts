@@ -2,7 +2,7 @@
 import { adopted } from "./adopted";
 import { appliance } from "./appliance";
 import { guest } from "./guest";
-import { postgres } from "./postgres";
+import { postgres, postgresBackup } from "./postgres";
 import { addressField, nameField, type Recipe } from "./recipe";
 import { vm } from "./vm";
 import { pool, share, volume } from "./volumes";
@@ -50,4 +50,16 @@ const address: Recipe = {
   result: ({ name }) => ["resource", name!],
 };
 
-export const recipes: Readonly<Record<string, Recipe>> = { service, address, postgres, pool, volume, vm, adopted, guest, share, appliance };
+export const recipes: Readonly<Record<string, Recipe>> = {
+  service,
+  address,
+  postgres,
+  "postgres-backup": postgresBackup,
+  pool,
+  volume,
+  vm,
+  adopted,
+  guest,
+  share,
+  appliance,
+};

@@ -1,10 +1,11 @@
-// A database is restarted and deleted by jobs, and the console says when its members stop together.
+// A database is restarted, restored and deleted by jobs, and the console says when its members stop together.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { go, picture } from "../browser.js";
 import { confirm, dialogOf, pressAt, pressFor, submitOf } from "../dialogs.js";
 import { failing } from "../scripted.js";
 import { visit } from "../visit.js";
+import { object } from "../worlds.js";
 import { started, workshop } from "./world.js";
 
 const restart = { restartDatabase: { database: "pg" } };
@@ -65,3 +66,37 @@ test("a database is deleted by a job, and not together with something else", () 
     assert.deepEqual([started(world), world.asked.Delete], [[{ deleteDatabase: { database: "pg" } }], undefined]);
   });
 });
+
+test("a database without backups leads to the form that sets them up", () => {
+  const world = workshop({ expand: () => ({ objects: [object("pg-pgbackrest", "file", {}, { revision: -1n })] }) });
+  return visit(world, async (page) => {
+    await pressAt(page, "resource/pg", "Set up backups");
+    await page.getByLabel("Backup directory").fill("/srv/backup");
+    await page.getByText("File/pg-pgbackrest is new").waitFor();
+    await picture(page, "wizard-postgres-backup");
+    await page.getByRole("button", { name: "Create it" }).click();
+    await page.getByRole("heading", { name: "The backups of pg begin after its restart" }).waitFor();
+    const { recipe } = world.asked.Expand.at(-1);
+    assert.deepEqual([recipe.case, recipe.value.database, recipe.value.directory], ["postgresBackup", "pg", "/srv/backup"]);
+  });
+});
+
+for (const [time, jobs] of [
+  ["", [{ restoreDatabase: { database: "pg" } }]],
+  ["2027-01-03 08:15Z", [{ restoreDatabase: { database: "pg", to: "2027-01-03T08:15:00Z" } }]],
+  ["3", []],
+]) {
+  test(`a restore to "${time}" starts ${jobs.length} jobs`, () => {
+    const world = workshop();
+    world.objects.push(object("pg-pgbackrest", "file", {}));
+    return visit(world, async (page) => {
+      await pressAt(page, "resource/pg", "Restore");
+      await dialogOf(page).getByLabel("Return to").fill(time);
+      await dialogOf(page).getByLabel("Type").fill("pg");
+      await picture(page, "database-restore", {});
+      await submitOf(page).click();
+      await (jobs.length > 0 ? dialogOf(page).waitFor({ state: "detached" }) : dialogOf(page).getByText("is not a time").waitFor());
+      assert.deepEqual(started(world), jobs);
+    });
+  });
+}
