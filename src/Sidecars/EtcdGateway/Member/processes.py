@@ -71,6 +71,6 @@ def recovery_of(data):
 
 
 def kill(postmaster):
-    for process in [postmaster, *children_of(postmaster)]:
+    for process in [postmaster, *descendants_of(postmaster)]:
         with contextlib.suppress(ProcessLookupError):
             os.kill(process, signal.SIGKILL)
