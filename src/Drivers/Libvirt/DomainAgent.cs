@@ -184,7 +184,7 @@ internal sealed partial class DomainAgent : IResourceAgent
 
         _guests.Problems.Set(guest.Name, ProblemSource.Monitor, null);
         var backup = _running.Backups.CancelAsync(guest, budget.Step);
-        var isCut = await _hypervisor.StopAsync(guest.Process, budget, deadline);
+        var isCut = await _hypervisor.StopAsync(guest.Process, budget, _running.WatchForHang(guest, budget), deadline);
         await backup;
         _running.Forget(guest);
         _guests.Cleanup.Note(guest);

@@ -47,12 +47,16 @@ internal sealed class GuestGrpcService(
         var guest = new GuestSpec("", request.Guest, new(request.Parameters, AgentParameters.None.Values));
         var host = await check.LookAsync(guest, context.CancellationToken);
         var obstacle = host.Against(guest) ?? CdDrives.Against(guest, await CdDrives.ReachableAsync(guest, hypervisor));
+        var cpus = string.Concat(request.Cpus);
+        var baseline = cpus.Length == 0 ? null : await check.Hardware.BaselineAsync(guest, cpus);
         return new DescribeGuestHostResponse
         {
             Obstacle = obstacle ?? (host is { IsXen: false, Capabilities: null } ? "libvirt does not respond" : ""),
             Machines = { host.Capabilities?.Machines ?? [] },
             CpuModels = { host.Capabilities?.CpuModels ?? [] },
             CpuFeatures = { host.Capabilities?.CpuFeatures ?? [] },
+            Cpu = host.Capabilities?.Cpu ?? "",
+            CommonCpuModel = baseline is null ? "" : HostCapabilities.ModelIn(baseline),
         };
     });
 

@@ -89,14 +89,15 @@ internal sealed class HostAgent(
         var totalMiB = _memoryMiB.Value;
         var reserved = new ParameterReader(operation.Parameters, operation.Node).Text("reserved-memory");
         var freeMiB = Math.Max(0, totalMiB - (AgentSize.ParseMiB(reserved) ?? (totalMiB / 8)));
+        var uuid = check.Hardware.HostUuid;
         return new(Outcome.Ok, ResourceState.Started)
         {
             Attributes =
             [
                 new() { Name = $"capacity:{LibvirtCatalogue.Memory}", Value = $"{freeMiB}" },
-                new() { Name = Uuid, Value = check.HostUuid ?? "" },
+                new() { Name = Uuid, Value = uuid ?? "" },
                 ResourceProblem.Attribute(
-                    operation.Resource, LeftOriginal() ?? SharedUuid(check.HostUuid, operation.Node, operation.Nodes)),
+                    operation.Resource, LeftOriginal() ?? SharedUuid(uuid, operation.Node, operation.Nodes)),
             ],
         };
     }

@@ -12,11 +12,11 @@ internal sealed class HostGuests
 
     private readonly DriverSetup _setup;
 
-    public HostGuests(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, DriverSetup setup)
+    public HostGuests(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, GuestLinks links, DriverSetup setup)
     {
         _setup = setup;
         Problems = new(setup.State, setup.Time);
-        Running = new(files, hypervisor, Problems, setup);
+        Running = new(files, hypervisor, Problems, links, setup);
         Cleanup = new(files, volumes, hypervisor, Running.States, Problems);
         Stopped = new(new(setup.Session), volumes, Running.Backups, Problems, setup.Session);
         new GuestMetrics(() => Running.All, Running.Backups).Observe();

@@ -56,7 +56,8 @@ internal static class LibvirtCatalogue
                 Required = true,
             },
             Text("bridges", "Bridges of the hosts, with commas between. It gets a network card on each."),
-            Text("mac-addresses", "One for each bridge, with commas between. Default: derived from the guest's name."),
+            Text("mac-addresses", "One for each bridge, with commas between. Default: derived from mac-seed."),
+            Text("mac-seed", "Any text, from which its MAC addresses follow. Default: its name and the cluster's."),
             Live("iso", "Path of a CD image on the hosts, from which it boots while its disk is empty."),
             Live("drivers-iso", "Path of an image for a second CD drive (KVM)."),
             Text("address", "For cloud-init, the first card's address, such as 10.1.4.20/24. Default: by DHCP."),
@@ -73,8 +74,9 @@ internal static class LibvirtCatalogue
                 Options = { "kvm", "tcg" },
                 DefaultValue = "kvm",
             },
-            Text("cpu-model", "For KVM, a CPU model such as Haswell,+md-clear. Default: that of the first host."),
+            Text("cpu-model", "For KVM, a CPU model such as EPYC,+ibpb,-xsaves. Default: that of the first host."),
             Text("machine", "For KVM, a machine type such as pc-i440fx-7.2. Default: the first host's newest."),
+            Text("generation-id", "For KVM, a UUID. A new one tells Windows that its disks have been restored."),
             Select(
                 "profile", "KVM's devices. All but basic have a watchdog, a guest agent's channel and a tablet.",
                 "basic", "linux", "windows"),
@@ -97,6 +99,10 @@ internal static class LibvirtCatalogue
             Live("backup-at", "Time of day, in UTC, from which the intervals count. Default: 02:00."),
             Live("backup-keep", "How many good backups are kept. Default: 7."),
             new Parameter(Live("backup-compress", "Whether images are compressed.")) { Type = ParameterType.Boolean },
+            new Parameter(Live("backup-freeze", "Whether its guest agent freezes it for a backup. Default: true."))
+            {
+                Type = ParameterType.Boolean,
+            },
             Live("backup-series", "Retention leaves the backups that were made with another value."),
             new Parameter(Live("next.X", $"Replaces X from the next start on: {string.Join(", ", NextStart.Names)}."))
             {

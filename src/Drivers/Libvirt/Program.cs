@@ -25,6 +25,7 @@ public static class Program
         };
 
         var hypervisor = Hypervisor.OfThisHost();
+        var links = new GuestLinks(TimeProvider.System);
         GuestCheck? check = null;
         return await new DriverHostBuilder("libvirt", "Creates, runs and migrates guests for Microkernel.")
             .AddOption(stateFolder)
@@ -33,7 +34,7 @@ public static class Program
             {
                 var files = new GuestFiles(setup.Value(stateFolder));
                 var volumes = new VolumeHooks(setup.Value(volumeFolder));
-                var guests = new HostGuests(files, volumes, hypervisor, setup);
+                var guests = new HostGuests(files, volumes, hypervisor, links, setup);
                 return new FixedAgentClass<IResourceAgent>(
                     "libvirt", new HostAgent(files, volumes, hypervisor, guests.Stopped, CheckOf(setup)),
                     new DomainAgent(files, volumes, hypervisor, guests, setup));
@@ -46,6 +47,7 @@ public static class Program
             .AllowIdle()
             .RunAsync(args);
 
-        GuestCheck CheckOf(DriverSetup setup) => check ??= new(new VolumeHooks(setup.Value(volumeFolder)), hypervisor);
+        GuestCheck CheckOf(DriverSetup setup) =>
+            check ??= new(new VolumeHooks(setup.Value(volumeFolder)), hypervisor, links);
     }
 }

@@ -8,7 +8,7 @@ namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Looks after the guests that run here: their disks' sizes, CDs, state, agents and backups.</summary>
 internal sealed class RunningGuests(
-    GuestFiles files, Hypervisor hypervisor, GuestProblems problems, DriverSetup setup)
+    GuestFiles files, Hypervisor hypervisor, GuestProblems problems, GuestLinks links, DriverSetup setup)
 {
     private readonly ConcurrentDictionary<string, GuestSpec> _guests = [];
 
@@ -62,13 +62,20 @@ internal sealed class RunningGuests(
             ?? (qemu?.HasLostItsTpm() == true ? "its TPM has ended, and returns only with a restart" : null)
             ?? (hasChannel || guest.RestartsWhenSilentFor is null ? null : "its profile has no guest agent to ask");
         var hung = Backups.ProblemOfFreeze(guest) ?? AgentWatch.ProblemOf(guest.Name, await silence);
-        var problem = hung ?? missedBackup ?? (setting is null ? null : new(
+        var problem = hung ?? links.ProblemOf(guest.Name) ?? missedBackup ?? (setting is null ? null : new(
             "MK-GUEST-SETTING", $"{guest.Name} does not run as declared: {setting}.", "Fix that; it keeps running."));
         return judged with { Attributes = [Report(guest, problem), .. await addresses] };
 
         // An agent takes one question at a time.
         async Task<AttributeChange[]> LookForAddressesAsync() =>
             await _addresses.LookAsync(guest, await silence == TimeSpan.Zero && asksAgent, patience / 2);
+    }
+
+    /// <summary>Returns what tells, during a stop, whether a guest hangs. Its agent's silence is no proof.</summary>
+    public Func<bool> WatchForHang(GuestSpec guest, StopBudget budget)
+    {
+        var before = _agents.IsSilent(guest.Name) ? VolumeHooks.RestOf(guest.Disks) : null;
+        return () => before is not null && budget.HadTimeToReact && VolumeHooks.RestOf(guest.Disks) == before;
     }
 
     /// <summary>Returns why the last save of its state has failed.</summary>

@@ -20,6 +20,21 @@ internal sealed class VolumeHooks(string folder)
     public static long BytesOf(string volume) =>
         512 * long.Parse(File.ReadAllText($"{SysfsOf(volume)}/size"), CultureInfo.InvariantCulture);
 
+    /// <summary>Returns what stays the same while nobody reads or writes them; null if they may be busy.</summary>
+    public static string? RestOf(IEnumerable<string> volumes)
+    {
+        try
+        {
+            var folders = volumes.Select(SysfsOf).ToList();
+            var isIdle = folders.TrueForAll(one => !File.ReadAllText($"{one}/inflight").ContainsAnyInRange('1', '9'));
+            return isIdle ? string.Concat(folders.Select(one => File.ReadAllText($"{one}/stat"))) : null;
+        }
+        catch (IOException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Makes this host their only writer. It fails while the other host is one.</summary>
     public Task OpenAsync(string guest, IEnumerable<string> volumes, CancellationToken deadline) =>
         RunAsync("open", guest, volumes, deadline);

@@ -8,7 +8,7 @@ namespace Microkernel.Cli.Tests.Recipes;
 public sealed class GuestHardwareTests : IClusterReader
 {
     private readonly Site _site = new();
-    private string _kept = "";
+    private string _kept = "", _commonModel = "";
 
     [Theory]
     [InlineData("", "pc-i440fx-7.2", null)]
@@ -24,6 +24,19 @@ public sealed class GuestHardwareTests : IClusterReader
         Assert.Equal(state, guest.GetValueOrDefault("state-volume"));
         Assert.Contains("backup-series", guest);
         Assert.Equal("false", guest["sleep"]);
+    }
+
+    [Theory]
+    [InlineData("EPYC-Rome,-xsaves", "EPYC-Rome,-xsaves,+md-clear")]
+    [InlineData("EPYC-Turin", "Haswell-noTSX,+md-clear")]
+    public async Task NewGuest_GetsTheBaselineOfItsHosts_IfBothCanRunIt(string baseline, string model)
+    {
+        _commonModel = baseline;
+        var disk = new GuestRecipe.Types.Disk { Pool = "fast", Size = "8M" };
+
+        var guest = await ExpandAsync(new() { Guest = new() { Name = "web", Memory = "1G", Disks = { disk } } });
+
+        Assert.Equal(model, guest["cpu-model"]);
     }
 
     [Theory]
@@ -43,27 +56,27 @@ public sealed class GuestHardwareTests : IClusterReader
     }
 
     [Theory]
-    [InlineData("", "address backup-directory backup-series bridges cpu-model instance-id machine memory volumes")]
-    [InlineData("copy", "backup-series cpu-model instance-id machine memory volumes")]
-    [InlineData("web", "backup-series cpu-model instance-id machine memory volumes")]
+    [InlineData("", "address backup-directory backup-series bridges cpu-model generation-id instance-id machine")]
+    [InlineData("copy", "backup-series cpu-model generation-id instance-id mac-seed machine")]
+    [InlineData("web", "backup-series cpu-model generation-id instance-id mac-seed machine")]
     public async Task RestoredGuest_KeepsItsHardware_AndItsIdentityOnlyIfNoNameIsGiven(string name, string parameters)
     {
         var guest = await ExpandAsync(new() { RestoredGuest = new() { Backup = "/b", Pool = "fast", Name = name } });
 
-        Assert.Equal(parameters, string.Join(' ', guest.Keys.Order()));
+        Assert.Equal($"{parameters} memory volumes", string.Join(' ', guest.Keys.Order(StringComparer.Ordinal)));
+        Assert.NotEqual("first", guest["generation-id"]);
         Assert.Equal("pc-i440fx-2.12", guest["machine"]);
     }
 
     [Fact]
     public async Task Copies_UnderTheOriginalsName_EachGetTheirOwnMacAddresses()
     {
-        var recipe = new RestoredGuestRecipe { Backup = "/b", Pool = "fast", Name = "web", Bridges = { "br0" } };
+        var recipe = new RestoredGuestRecipe { Backup = "/b", Pool = "fast", Name = "web" };
 
         var first = await ExpandAsync(new() { RestoredGuest = recipe });
         var second = await ExpandAsync(new() { RestoredGuest = recipe });
 
-        Assert.Matches("^02(:[0-9a-f]{2}){5}$", first["mac-addresses"]);
-        Assert.NotEqual(first["mac-addresses"], second["mac-addresses"]);
+        Assert.NotEqual(first["mac-seed"], second["mac-seed"]);
     }
 
     Task<IReadOnlyList<V1.Object>> IClusterReader.ListAsync(CancellationToken cancellation) =>
@@ -82,7 +95,7 @@ public sealed class GuestHardwareTests : IClusterReader
 
     async Task<T?> IClusterReader.AskGuestHostAsync<T>(
         Func<GuestService.GuestServiceClient, CallOptions, AsyncUnaryCall<T>> ask, CancellationToken cancellation)
-        where T : class => await ask(new Hosts(), default);
+        where T : class => await ask(new Hosts(_commonModel), default);
 
     private async Task<IReadOnlyDictionary<string, string>> ExpandAsync(ExpandRequest request)
     {
@@ -92,13 +105,18 @@ public sealed class GuestHardwareTests : IClusterReader
     }
 
     /// <summary>vapp1 is the newer one.</summary>
-    private sealed class Hosts : GuestService.GuestServiceClient
+    private sealed class Hosts(string commonModel) : GuestService.GuestServiceClient
     {
         public override AsyncUnaryCall<DescribeGuestHostResponse> DescribeGuestHostAsync(
             DescribeGuestHostRequest request, CallOptions options) => Answer(new DescribeGuestHostResponse
             {
                 Machines = { "pc-i440fx-2.12", "pc-i440fx-7.2", "pc-q35-7.2", Own(request, "pc-i440fx-10.0") },
                 CpuModels = { "Westmere", "Haswell", "Haswell-noTSX", Own(request, "Skylake-Server") },
+                Cpu = "<cpu/>",
+                CommonCpuModel = request.Cpus.Count == 2 ? commonModel : "",
+                Obstacle = request.Node == "vapp2" && request.Parameters.GetValueOrDefault("cpu-model") == "EPYC-Turin"
+                    ? "its libvirt knows no CPU model EPYC-Turin"
+                    : "",
                 CpuFeatures = { "md-clear", "vmx", Own(request, "ssbd") },
             });
 
@@ -107,7 +125,8 @@ public sealed class GuestHardwareTests : IClusterReader
             Answer(ListGuestBackupsResponse.Parser.ParseJson("""
             { "backups": [{ "path": "/b/1", "guest": "web", "time": "2027-01-01T02:00:00Z", "parameters": {
               "memory": "1G", "volumes": "web-disk0", "machine": "pc-i440fx-2.12", "iso": "/cd.iso", "bridges": "br0",
-              "address": "10.1.4.20/24", "instance-id": "first", "backup-directory": "/b" } }] }
+              "address": "10.1.4.20/24", "instance-id": "first", "backup-directory": "/b",
+              "generation-id": "first" } }] }
             """));
 
         private static string[] Own(DescribeGuestHostRequest request, string what) =>

@@ -29,6 +29,7 @@ public sealed class RevertGuestTests
         await StepAsync();
         Assert.Equal((JobPhase.Settling, "web-disk0b"), (_job.Phase, Volumes));
         Assert.Equal(3, TiesTo("web-disk0"));
+        Assert.Contains("generation-id", _pair.Objects["Resource/web"].Resource.Parameters.Keys);
 
         _pair.InUse = "web-disk0b";
         await StepAsync();

@@ -18,6 +18,24 @@ public sealed class GuestRuleTests
         GuestRule.Judge("web", [new("a", firstBefore, firstAfter), new("b", secondBefore, secondAfter)])?.IsRisk);
 
     [Theory]
+    [InlineData("web-disk0b", "web-disk0", 0, true)]
+    [InlineData("web-disk0", "web-disk0b", 0, true)]
+    [InlineData("web-disk0c,web-state-c", "web-disk0c,web-state-b", 0, true)]
+    [InlineData("web-disk0b", "web-disk0", 7, false)]
+    [InlineData("web-disk0b", "web-disk0b,web-disk0", 0, false)]
+    [InlineData("web-disk0", "web-disk1", 0, false)]
+    public void Manifest_NeverUndoesARevert_ButAnEditMay(string stored, string wanted, long revision, bool isRefused)
+    {
+        Assert.Equal(isRefused, GuestRule.AgainstManifest(Guest(wanted, revision), Guest(stored, 7)) is not null);
+
+        static V1.Object Guest(string volumes, long revision) => new()
+        {
+            Metadata = new() { Name = "web", Revision = revision },
+            Resource = new() { Agent = "libvirt:domain", Parameters = { ["volumes"] = volumes } },
+        };
+    }
+
+    [Theory]
     [InlineData("disk0", "disk0", false)]
     [InlineData("disk0", "disk0b", null)]
     [InlineData("other", "other", null)]

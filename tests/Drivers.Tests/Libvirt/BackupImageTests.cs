@@ -91,14 +91,30 @@ public sealed class BackupImageTests : IDisposable
         Run("seq 999999 >disk; truncate -s 24M disk restored");
         await CopyAsync(Image, compresses: true);
         await ReadBackAsync();
-        new BackupFolder(_folder.Path, "lab", "web")
-            .Describe(_folder.Path, GuestDefinitionTests.Guest("cpus", "1"), default, Consistency.Crash);
+        await DescribeAsync();
 
         await (await DiskImage.ReadAsync(Image, Cancel)).CopyToZeroedAsync(_folder.File("restored"), Cancel);
 
         Assert.True(BackupFiles.IsPinned(_folder.Path, TimeProvider.System.GetUtcNow()));
         Run("cmp disk restored; truncate -s -1000 disk.qcow2");
         await Assert.ThrowsAsync<ResourceActionException>(() => DiskImage.ReadAsync(Image, Cancel));
+    }
+
+    [Fact]
+    public async Task Restore_OfAnImageWhoseDataHasChanged_IsRefused_UntilThatIsRepaired()
+    {
+        await CopyAsync(Image);
+        await DescribeAsync();
+        Run($"cp disk.qcow2 whole; {LoseHeader} seek=300");
+
+        await Assert.ThrowsAsync<ResourceActionException>(PrepareAsync);
+
+        Assert.False(BackupFolder.Find(_folder.Path).Single().Verified);
+        Run("cp whole disk.qcow2");
+        await PrepareAsync();
+        Assert.True(BackupFolder.Find(_folder.Path).Single().Verified);
+
+        Task PrepareAsync() => FirstContent.PrepareAsync(new("disk", "fast", 24) { Image = Image }, 24, Cancel);
     }
 
     [Fact]
@@ -112,6 +128,10 @@ public sealed class BackupImageTests : IDisposable
 
     private Task CopyAsync(string to, bool compresses = false) =>
         BackupImage.CopyAsync(_folder.File("disk"), to, compresses, _folder.File("progress"), Cancel);
+
+    private async Task DescribeAsync() => new BackupFolder(_folder.Path, "lab", "web").Describe(
+        _folder.Path, GuestDefinitionTests.Guest("cpus", "1"), default, Consistency.Crash,
+        new Dictionary<string, string> { ["disk.qcow2"] = await BackupFiles.HashAsync(Image, Cancel) });
 
     private Task ReadBackAsync() =>
         BackupImage.ReadBackAsync(_folder.File("disk"), Image, _folder.File("progress"), Cancel);

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Backups;
 
@@ -6,6 +7,9 @@ namespace Microkernel.Drivers.Libvirt.Tests;
 public sealed class BackupTests : IDisposable
 {
     private static readonly DateTimeOffset Midnight = new(2027, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private static readonly Dictionary<string, string> Hashes =
+        new() { ["a.qcow2"] = Convert.ToHexStringLower(SHA256.HashData("an image"u8)) };
 
     private readonly TestFolder _target = new();
 
@@ -49,6 +53,21 @@ public sealed class BackupTests : IDisposable
         Folder.Prune(keep, BackUp(day: 4), Now);
 
         Assert.Equal(kept, Days());
+    }
+
+    [Fact]
+    public async Task Retention_KeepsAnOldBackup_IfTheNextOneHasChangedOnItsTarget()
+    {
+        BackUp(day: 1);
+        var rotten = BackUp(day: 2);
+        File.WriteAllText($"{rotten}/a.qcow2", "an imagE");
+        BackUp(day: 3);
+
+        var damaged = await new Retention(BackupTarget.Of(_target.Path), Folder, keep: 3)
+            .ApplyAsync(BackUp(day: 4), Now, TestContext.Current.CancellationToken);
+
+        Assert.Equal([1, 3, 4], Days());
+        Assert.Equal([rotten], damaged);
     }
 
     [Theory]
@@ -101,7 +120,7 @@ public sealed class BackupTests : IDisposable
     public void Backup_ThatWasInterrupted_IsNeverListedAndMakesRoomForTheNext()
     {
         var partial = Folder.Begin(Midnight);
-        Folder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, Consistency.Frozen);
+        Folder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, Consistency.Frozen, Hashes);
         Assert.Empty(BackupFolder.Find(_target.Path));
 
         BackUp(day: 2);
@@ -121,7 +140,8 @@ public sealed class BackupTests : IDisposable
         var time = Midnight.AddDays(day - 1);
         var partial = Folder.Begin(time);
         File.WriteAllText($"{partial}/a.qcow2", "an image");
-        Folder.Describe(partial, GuestDefinitionTests.Guest("user-data", "password: secret"), time, Consistency.Frozen);
+        Folder.Describe(
+            partial, GuestDefinitionTests.Guest("user-data", "password: secret"), time, Consistency.Frozen, Hashes);
         return Folder.Complete(partial, time);
     }
 }

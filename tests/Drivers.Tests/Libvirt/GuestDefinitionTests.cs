@@ -16,6 +16,10 @@ public sealed class GuestDefinitionTests
         Assert.NotEqual($"{Card(Guest("cpus", "1"))}", $"{Card(Guest("cpus", "1", cluster: "other"))}");
 
     [Fact]
+    public void NetworkCard_OfACopyWithTheOriginalsName_HasAnotherAddress() =>
+        Assert.NotEqual($"{Card(Guest("cpus", "1"))}", $"{Card(Guest("mac-seed", "copy"))}");
+
+    [Fact]
     public void NetworkCard_OfAnAdoptedGuest_KeepsItsAddress() => Assert.Equal(
         "52:54:00:ea:0b:61", Card(Guest("mac-addresses", "52:54:00:ea:0b:61")).Element("mac")!.FirstAttribute!.Value);
 
@@ -128,7 +132,8 @@ public sealed class GuestDefinitionTests
         WholeFile.Write(folder.File("a.obstacle"), "MK-DRBD-DISKLESS no disk");
         var values = new Dictionary<string, string> { ["memory"] = "2G", ["volumes"] = "a" };
 
-        var found = await new GuestCheck(new VolumeHooks(folder.Path), new KvmHypervisor()).CheckAsync(
+        var check = new GuestCheck(new VolumeHooks(folder.Path), new KvmHypervisor(), new(new ManualTime()));
+        var found = await check.CheckAsync(
             new("web", "libvirt:domain", new(values, AgentParameters.None.Values)), CancellationToken.None);
 
         Assert.Equal(new ResourceObstacle("MK-DRBD-DISKLESS", "no disk"), found.Obstacle);

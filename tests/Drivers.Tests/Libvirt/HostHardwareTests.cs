@@ -38,6 +38,27 @@ public sealed class HostHardwareTests
             .Against(GuestDefinitionTests.Guest("cpu-model", model).Machine, isEmulated: false));
 
     [Theory]
+    [InlineData("EPYC,+md-clear", "its CPU has no xsaves; restart it with next.cpu-model=EPYC,+md-clear,-xsaves")]
+    [InlineData("EPYC,+md-clear,-xsaves", null)]
+    [InlineData("EPYC,-rdseed", "its CPU has no xsaves; restart it with next.cpu-model=EPYC,-rdseed,-xsaves")]
+    public void Host_WhoseKernelHidesAFeature_RunsTheModelWithoutIt(string model, string? obstacle)
+    {
+        const string Epyc =
+            """<cpu><feature policy="require" name="spec-ctrl"/><feature policy="require" name="xsaves"/></cpu>""";
+        var host = HostCapabilities.Read(Host, Xeon, Expanded).WithModel(Epyc);
+
+        Assert.Equal(obstacle, host.Against(GuestDefinitionTests.Guest("cpu-model", model).Machine, isEmulated: false));
+    }
+
+    [Fact]
+    public void CommonModel_LacksWhatAHostLacks_AndTsx() => Assert.Equal(
+        "Icelake-Server,-mpx,-rtm",
+        HostCapabilities.ModelIn("""
+            <cpu><model>Icelake-Server</model><feature policy="require" name="rtm"/>
+              <feature policy="require" name="vmx"/><feature policy="disable" name="mpx"/></cpu>
+            """));
+
+    [Theory]
     [InlineData("03000200-0400-0500-0006-000700080009", true)]
     [InlineData("another", false)]
     public void Hosts_WithOneUuid_AreToldTheSetting(string ofPeer, bool isReported)

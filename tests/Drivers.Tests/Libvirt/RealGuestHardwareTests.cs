@@ -50,6 +50,54 @@ public sealed class RealGuestHardwareTests(LibvirtHost host) : IClassFixture<Lib
     }
 
     [Fact]
+    public async Task Guest_WithTheCommonModelOfUnequalHosts_StartsWithoutWhatOneLacks()
+    {
+        LibvirtHost.SkipUnlessPossible();
+        var cpu = (await DescribeAsync("qemu64")).Cpu;
+        var poorer = cpu.Replace("</cpu>", "<feature policy='disable' name='rdtscp'/></cpu>", StringComparison.Ordinal);
+
+        var model = (await DescribeAsync("qemu64", cpu, poorer)).CommonCpuModel;
+
+        Assert.Equal("", (await DescribeAsync(model)).Obstacle);
+        Assert.Matches(
+            "has no [a-z_-]+; restart it with next.cpu-model=",
+            (await DescribeAsync(model[..model.LastIndexOf(',')])).Obstacle);
+        var guest = await host.StartAsync("common", LibvirtHost.Obedient, "machine=pc", $"cpu-model={model}");
+        Assert.Matches("rdtscp=off", await host.RunAsync("pgrep -af guest=[c]ommon"));
+        await host.DoAsync(guest, ResourceAction.Stop);
+    }
+
+    [Fact]
+    public async Task Guest_GetsItsGenerationId()
+    {
+        var id = Guid.NewGuid();
+
+        var guest = await host.StartAsync("generation", LibvirtHost.Obedient, $"generation-id={id}");
+
+        Assert.Matches($"vmgenid.*{id}", await host.RunAsync("pgrep -af guest=[g]eneration"));
+        await host.DoAsync(guest, ResourceAction.Stop);
+    }
+
+    [Fact]
+    public async Task Guest_WhoseBridgeHasLostItsCable_IsReportedAsUnreachable_UnlessTheBridgeHasNone()
+    {
+        LibvirtHost.SkipUnlessPossible();
+        await host.RunAsync("""
+            ip link add inner up type bridge; ip link add outer up type bridge
+            ip link add card up master outer type veth peer name switch; ip link set switch up
+            """);
+        var guest = await host.StartAsync("cable", LibvirtHost.Obedient, "bridges=inner,outer");
+        await host.DoAsync(guest, ResourceAction.Monitor);
+
+        await host.RunAsync("ip link set switch down");
+
+        await host.ReportsAsync("obstacle:cable", "MK-NO-LINK outer has no link");
+        await host.DoAsync(guest, ResourceAction.Monitor, 60, "interval=10000");
+        await host.ReportsAsync("problem:cable", "critical MK-NO-LINK");
+        await host.DoAsync(guest, ResourceAction.Stop);
+    }
+
+    [Fact]
     public async Task NewGuest_IsOfferedNoSleep_AndIsNotHungWithoutAnAgent()
     {
         var guest = await host.StartAsync("awake", LibvirtHost.Obedient, "profile=linux", "sleep=false");
@@ -70,6 +118,20 @@ public sealed class RealGuestHardwareTests(LibvirtHost host) : IClassFixture<Lib
         var started = await host.DoAsync(guest, ResourceAction.Start);
 
         Assert.Matches("Failed .*Haswel", $"{started.Outcome} {started.Reason}");
+    }
+
+    private async Task<DescribeGuestHostResponse> DescribeAsync(string model, params string[] cpus)
+    {
+        var request = new DescribeGuestHostRequest { Guest = "web", Cpus = { cpus } };
+        request.Parameters.Add(new Dictionary<string, string>
+        {
+            ["memory"] = "32M",
+            ["volumes"] = "a",
+            ["accelerator"] = "tcg",
+            ["machine"] = "pc",
+            ["cpu-model"] = model,
+        });
+        return await host.Guests.DescribeGuestHostAsync(request, null, null, TestContext.Current.CancellationToken);
     }
 
     private async Task<string> CreateAsync(XElement definition)

@@ -89,6 +89,40 @@ public sealed class RealGuestStopTests(LibvirtHost host) : IClassFixture<Libvirt
     }
 
     [Fact]
+    public async Task Stop_OfAPausedGuest_DoesNotWaitForItsShutdown()
+    {
+        var guest = await host.StartAsync("paused", LibvirtHost.Obedient, "shutdown-timeout=1h");
+        await host.RunAsync("virsh suspend paused");
+
+        var stop = host.DoAsync(guest, ResourceAction.Stop, seconds: 3660);
+
+        await Eventually.TrueAsync(() => stop.IsCompleted, "the stop has ended", seconds: 120);
+        Assert.Equal(Outcome.Ok, (await stop).Outcome);
+    }
+
+    [Fact]
+    public async Task Stop_OfGuestsWithASilentAgent_WaitsOnlyForTheOneThatStillWrites()
+    {
+        string[] watched = ["profile=linux", "agent-timeout=1m", "shutdown-timeout=1h"];
+        var busy = await host.StartAsync("busy", LibvirtHost.Deaf, watched);
+        var hung = await host.DeclareAsync("hung", LibvirtHost.Deaf, watched);
+        await host.RunAsync("dd if=/dev/zero of=/dev/microkernel/hung count=1 oflag=direct");
+        await host.DoAsync(hung, ResourceAction.Start);
+        await Eventually.TrueAsync(
+            async () => await HasFailedAsync(busy) & await HasFailedAsync(hung), "both are silent", seconds: 180);
+
+        var stopOfBusy = host.DoAsync(busy, ResourceAction.Stop, seconds: 3660);
+        var stopOfHung = host.DoAsync(hung, ResourceAction.Stop, seconds: 3660);
+
+        await Eventually.TrueAsync(() => stopOfHung.IsCompleted, "the hung one has stopped", seconds: 180);
+        Assert.Equal("running", await host.RunAsync("virsh domstate busy; virsh destroy busy >/dev/null"));
+        await stopOfBusy;
+
+        async Task<bool> HasFailedAsync(ExecuteRequest guest) =>
+            (await host.DoAsync(guest, ResourceAction.Monitor, 60, Recurring)).Outcome == Outcome.Failed;
+    }
+
+    [Fact]
     public async Task Reset_BootsTheGuestAgain_AndIsNoFailure()
     {
         var guest = await host.StartAsync("reset", LibvirtHost.Obedient);

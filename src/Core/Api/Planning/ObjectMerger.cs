@@ -1,5 +1,6 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
+using Microkernel.Api.Admitting;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
@@ -62,6 +63,11 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         }
 
         RequireNoCutOver(snapshot, next, before);
+        if (GuestRule.AgainstManifest(wanted, before) is { } outdated)
+        {
+            throw CallErrors.Precondition($"{next.Title()}: {outdated}");
+        }
+
         foreach (var hold in Holds.CarryOver(next, before))
         {
             warnings?.Add(next.Warning(

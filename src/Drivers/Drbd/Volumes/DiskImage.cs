@@ -31,6 +31,21 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
             : throw new ResourceActionException($"{path} is damaged or cut short: see 'qemu-img check'");
     }
 
+    /// <summary>Compares an image of a backup with its hash. That reads all of it.</summary>
+    public async Task RequireHashAsync(CancellationToken deadline)
+    {
+        var file = new FileInfo(Path);
+        if (IsOfBackup(file) && BackupFiles.HashesIn(file.DirectoryName!).TryGetValue(file.Name, out var written))
+        {
+            var isIntact = await BackupFiles.HashAsync(Path, deadline) == written;
+            BackupFiles.Note(Path, isIntact);
+            if (!isIntact)
+            {
+                throw new ResourceActionException($"{Path} is damaged: it has changed since its backup");
+            }
+        }
+    }
+
     /// <summary>What a qcow2 image has lost would be copied as zeros.</summary>
     private async Task<bool> IsWholeAsync(CancellationToken deadline)
     {

@@ -16,6 +16,7 @@ internal sealed class FirstContent(VolumeSpec volume, DiskImage? image, long siz
     public static async Task<FirstContent> PrepareAsync(VolumeSpec volume, long sizeMiB, CancellationToken ended)
     {
         var image = volume.Image is null ? null : await DiskImage.ReadAsync(volume.Image, ended);
+        await (image?.RequireHashAsync(ended) ?? Task.CompletedTask);
         return image?.SizeMiB > sizeMiB
             ? throw new ResourceActionException($"{image.Path} needs {image.SizeMiB} MiB, and it has {sizeMiB} MiB")
             : new(volume, image, sizeMiB);

@@ -46,7 +46,7 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
         _ = GuardAsync(guarded.Token);
         RequireRoom(guest.Disks.Sum(disk => Math.Min(ReserveBytes, VolumeHooks.BytesOf(disk))));
         await File.WriteAllTextAsync(JobMark, Definition(), CancellationToken.None);
-        var isFrozen = qemu.HasAgentChannel && await Freeze.FreezeAsync();
+        var isFrozen = guest.FreezesForBackups && qemu.HasAgentChannel && await Freeze.FreezeAsync();
         using var limit = new CancellationTokenSource(Patience);
         await hypervisor.VirshAsync(limit.Token, "backup-begin", guest.Name, JobMark);
         await TendAsync();

@@ -47,7 +47,9 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
     }
 
     /// <summary>Adds the manifest to images that were read back. It spells out what the cluster's name gives.</summary>
-    public void Describe(string partial, GuestSpec spec, DateTimeOffset time, Consistency consistency)
+    public void Describe(
+        string partial, GuestSpec spec, DateTimeOffset time, Consistency consistency,
+        IReadOnlyDictionary<string, string> hashes)
     {
         var given = spec.Parameters;
         var parameters = given.Values.Where(one => one.Key != "user-data" && !given.IsSecret(one.Key)).ToDictionary();
@@ -59,12 +61,17 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
             ["backup-frozen"] = consistency == Consistency.Frozen ? "true" : "false",
             ["backup-stopped"] = consistency == Consistency.Stopped ? "true" : "false",
         };
-        var lengths = new JsonObject(new DirectoryInfo(partial).GetFiles("*.qcow2")
-            .Select(image => KeyValuePair.Create(BackupFiles.LengthPrefix + image.Name, (JsonNode?)$"{image.Length}")));
+        var images = new JsonObject();
+        foreach (var (image, hash) in hashes)
+        {
+            images[BackupFiles.LengthPrefix + image] = $"{BackupFiles.LengthOf($"{partial}/{image}")}";
+            images[BackupFiles.HashPrefix + image] = hash;
+        }
+
         var manifest = new JsonObject
         {
             ["kind"] = "Resource",
-            ["metadata"] = new JsonObject { ["name"] = guest, ["labels"] = labels, ["annotations"] = lengths },
+            ["metadata"] = new JsonObject { ["name"] = guest, ["labels"] = labels, ["annotations"] = images },
             ["spec"] = new JsonObject
             {
                 ["agent"] = LibvirtCatalogue.Domain.Name,
@@ -84,6 +91,10 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
         return PathOf(time);
     }
 
+    /// <summary>Returns the oldest verified backup that <see cref="Prune"/> would leave, besides the new one.</summary>
+    public string? OldestKept(int keep, string newest) =>
+        Ranked(newest).TakeLast(keep - 1).FirstOrDefault(backup => backup.Verified)?.Path;
+
     /// <summary>Removes the oldest backups, but never the one that was just made, whatever the clocks say.</summary>
     /// <remarks>Those that are not verified stay only in the places that verified ones leave free.</remarks>
     public void Prune(int keep, string newest, DateTimeOffset now)
@@ -93,7 +104,7 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
             throw new IOException($"the target has not stored {newest}/{Manifest} correctly");
         }
 
-        var expired = List().Where(backup => backup.Path != newest).OrderBy(one => one.Verified).SkipLast(keep - 1);
+        var expired = Ranked(newest).SkipLast(keep - 1);
         foreach (var old in expired.Select(backup => backup.Path).Where(path => !IsNeeded(path)))
         {
             Directory.Move(old, old + Partial);
@@ -111,6 +122,9 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
         bool IsNeeded(string path) =>
             BackupFiles.IsPinned(path, now) || Directory.GetFiles(path, "*.qcow2").Any(IsInUse);
     }
+
+    private IEnumerable<GuestBackup> Ranked(string newest) =>
+        List().Where(backup => backup.Path != newest).OrderBy(one => one.Verified);
 
     /// <summary>QEMU locks some bytes of each image that it has open, as for a restore.</summary>
     private static bool IsInUse(string image)
@@ -154,7 +168,7 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
                     $"{labels.GetProperty("backup-time")}", TimeForm, null, DateTimeStyles.AssumeUniversal)),
                 Frozen = $"{labels.GetProperty("backup-frozen")}" == "true",
                 Stopped = labels.TryGetProperty("backup-stopped", out var stopped) && $"{stopped}" == "true",
-                Verified = lengths.Count > 0
+                Verified = lengths.Count > 0 && Directory.GetFiles(path, $"*{BackupFiles.Damaged}") is []
                     && lengths.All(image => BackupFiles.LengthOf($"{path}/{image.Key}") == image.Value),
                 Parameters = { parameters.ToDictionary(one => one.Name, one => $"{one.Value}") },
                 SizeBytes = file.Directory!.GetFiles().Sum(one => one.Length),

@@ -21,7 +21,13 @@ internal sealed class BackupRun(GuestSpec guest, IBackupSource source, BackupFol
         try
         {
             var (moment, consistency) = await CopyAllAsync(partial, time, progress, ended);
-            await target.CallAsync(() => folder.Describe(partial, guest, moment, consistency), ended);
+            var hashes = new Dictionary<string, string>();
+            foreach (var image in guest.Volumes.Select(volume => $"{volume}.qcow2"))
+            {
+                hashes[image] = await BackupFiles.HashAsync($"{partial}/{image}", ended).WaitAsync(ended);
+            }
+
+            await target.CallAsync(() => folder.Describe(partial, guest, moment, consistency, hashes), ended);
             await Sync.RunAsync(ended, partial).WaitAsync(ended);
             var path = await target.CallAsync(() => folder.Complete(partial, moment), ended);
             await Sync.RunAsync(ended, Path.GetDirectoryName(path)!).WaitAsync(ended);

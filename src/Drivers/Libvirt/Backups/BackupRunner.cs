@@ -54,7 +54,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         }
 
         var reason = standing.Failure ?? (schedule.IsMissed(standing.Due, now) ? "it has not ended in time" : null);
-        return reason is null ? null : new(
+        return reason is null ? ProblemOfDamage(guest, standing.Damaged) : new(
             "MK-GUEST-BACKUP", $"{guest.Name} has missed its backup to {schedule.Directory}: {reason.TrimEnd('.')}.",
             $"Fix that, and try it: mkctl vm backup {guest.Name}");
     }
@@ -101,6 +101,11 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
             standing.Reschedule(null, default);
         }
     }
+
+    private static ResourceProblem? ProblemOfDamage(GuestSpec guest, List<string> damaged) =>
+        damaged is [] ? null : new(
+            "MK-GUEST-BACKUP", $"The target has damaged a backup of {guest.Name}: {damaged[0]}.",
+            "Check its disks. The next backup ends this warning.");
 
     private void EndLeftExport(GuestSpec guest, Standing standing)
     {
@@ -175,7 +180,8 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         {
             var path = await new BackupRun(guest, source, folder, files.ProgressOf(guest.Name))
                 .RunAsync(target, setup.Time, percent => Publish(guest, $"{id} running {percent}"), ended);
-            await target.CallAsync(() => folder.Prune(schedule?.Keep ?? int.MaxValue, path, now), ended);
+            StandingOf(guest).Damaged =
+                await new Retention(target, folder, schedule?.Keep ?? int.MaxValue).ApplyAsync(path, now, ended);
             return await target.CallAsync(() => BackupFolder.Find(path).Single(), ended);
         }
         finally
@@ -227,6 +233,9 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         public DateTimeOffset NextTry { get; private set; }
 
         public string? Failure { get; private set; }
+
+        /// <summary>The stored backups in which the last run has found damage.</summary>
+        public List<string> Damaged { get; set; } = [];
 
         public void Reschedule(BackupSchedule? schedule, DateTimeOffset now)
         {

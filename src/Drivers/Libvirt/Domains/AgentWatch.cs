@@ -51,6 +51,9 @@ internal sealed class AgentWatch(Func<CancellationToken, IReadOnlyList<string>, 
         return TimeSpan.Zero;
     }
 
+    public bool IsSilent(string guest) =>
+        _silentSince.TryGetValue(guest, out var since) && time.GetElapsedTime(since) >= ReportedAfter;
+
     public void Forget(string guest) => _silentSince.TryRemove(guest, out _);
 
     /// <summary>Whether a program in the guest has the agent's channel open.</summary>

@@ -37,6 +37,7 @@ internal static class DomainXml
         <domain type="{(guest.IsEmulated ? "qemu" : "kvm")}">
           <name>{guest.Name}</name>
           <uuid>{guest.Id}</uuid>
+          {(guest.Machine.GenerationId is { } generation ? $"<genid>{generation}</genid>" : "")}
           <memory unit="MiB">{guest.MemoryMiB}</memory>
           <vcpu>{guest.Cpus}</vcpu>
           {Boot(guest)}
@@ -146,7 +147,9 @@ internal static class DomainXml
     private static string Cpu(GuestSpec guest)
     {
         var topology = guest.Machine.IsBasic ? "" : $"<topology sockets='1' cores='{guest.Cpus}' threads='1'/>";
-        var features = string.Concat(guest.Machine.CpuFeatures.Select(name => $"<feature name='{Escape(name)}'/>"));
+        var features = string.Concat(
+            guest.Machine.CpuFeatures.Select(name => $"<feature name='{Escape(name)}'/>").Concat(
+                guest.Machine.RemovedFeatures.Select(name => $"<feature policy='disable' name='{Escape(name)}'/>")));
         return guest switch
         {
             { Machine.CpuModel: { } model } =>

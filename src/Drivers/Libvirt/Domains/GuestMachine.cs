@@ -26,9 +26,17 @@ internal sealed partial class GuestMachine
 
         var cpu = reader.List("cpu-model");
         CpuModel = cpu is [var model, ..] ? model : null;
-        CpuFeatures = [.. cpu.Skip(1).Select(feature => feature is ['+', _, ..]
-            ? feature[1..]
-            : throw reader.Wrong("cpu-model", "a model and added features, such as Haswell,+md-clear"))];
+        Cpu = string.Join(',', cpu);
+        var features = cpu.Skip(1).ToLookup(
+            feature => feature is ['+' or '-', _, ..]
+                ? feature[0]
+                : throw reader.Wrong("cpu-model", "a model and added or removed features, as in EPYC,+ibpb,-xsaves"),
+            feature => feature[1..]);
+        RemovedFeatures = [.. features['-'].Distinct()];
+        CpuFeatures = [.. features['+'].Except(RemovedFeatures)];
+        GenerationId = reader.Text("generation-id") is not { } generation ? null
+            : Guid.TryParse(generation, out var id) ? id
+            : throw reader.Wrong("generation-id", "a UUID, as uuidgen prints one");
     }
 
     /// <summary>Whether it has only the devices of version 0.2.0.</summary>
@@ -55,7 +63,15 @@ internal sealed partial class GuestMachine
 
     public string? CpuModel { get; }
 
+    /// <summary>The model together with its added and removed features.</summary>
+    public string Cpu { get; }
+
     public IReadOnlyList<string> CpuFeatures { get; }
+
+    public IReadOnlyList<string> RemovedFeatures { get; }
+
+    /// <summary>When it changes, the guest knows that its disks were put back to an earlier state.</summary>
+    public Guid? GenerationId { get; }
 
     /// <summary>libvirt's names of the drives for the parameters iso and drivers-iso.</summary>
     public IReadOnlyList<string> Drives => IsQ35 ? ["sdc", "sdd"] : ["hdc", "hdd"];

@@ -9,6 +9,8 @@ internal sealed partial class GuestSpec
 {
     private const int DevicesMax = 10, CpusMax = 255;
 
+    private readonly Guid _macSeed;
+
     /// <exception cref="AgentArgumentException">A parameter is missing or malformed.</exception>
     public GuestSpec(string cluster, string name, AgentParameters parameters)
     {
@@ -26,6 +28,7 @@ internal sealed partial class GuestSpec
         }
 
         Id = GuestProcess.Of(cluster, name).Id;
+        _macSeed = reader.Text("mac-seed") is { } seed ? GuestProcess.Of(seed, "").Id : Id;
         Bridges = reader.List("bridges");
         if (Bridges.Count > DevicesMax || !Bridges.All(InterfaceForm().IsMatch))
         {
@@ -53,6 +56,7 @@ internal sealed partial class GuestSpec
         Backups = BackupSchedule.Read(reader);
         BackupSeries = reader.Text("backup-series");
         CompressesBackups = reader.Flag("backup-compress") == true;
+        FreezesForBackups = reader.Flag("backup-freeze") != false;
         ShutdownTimeout = TimeForm().IsMatch(reader.Text("shutdown-timeout") ?? "")
             ? reader.Duration("shutdown-timeout", TimeSpan.FromSeconds(1), TimeSpan.FromHours(12))
             : throw reader.Wrong("shutdown-timeout", "a time in h, m and s, such as 30m");
@@ -68,7 +72,7 @@ internal sealed partial class GuestSpec
 
     public string Name { get; }
 
-    /// <summary>The same on every host and at every start, as are the MAC addresses that follow from it.</summary>
+    /// <summary>The same on every host and at every start.</summary>
     public Guid Id { get; }
 
     public GuestProcess Process => new(Name, Id);
@@ -85,7 +89,7 @@ internal sealed partial class GuestSpec
 
     public IReadOnlyList<string> Bridges { get; }
 
-    /// <summary>Empty when they follow from the <see cref="Id"/>.</summary>
+    /// <summary>Empty when they follow from mac-seed, or else from the <see cref="Id"/>.</summary>
     public IReadOnlyList<string> MacAddresses { get; }
 
     public string? Iso { get; }
@@ -114,6 +118,8 @@ internal sealed partial class GuestSpec
     public string? BackupSeries { get; }
 
     public bool CompressesBackups { get; }
+
+    public bool FreezesForBackups { get; }
 
     /// <summary>How long it may take to shut down before its power is cut; null for the default.</summary>
     public TimeSpan? ShutdownTimeout { get; }
@@ -148,7 +154,7 @@ internal sealed partial class GuestSpec
         reader.Text(name) is null or ['/', ..] ? reader.Text(name) : throw reader.Wrong(name, "an absolute path");
 
     public string MacAddressOf(int card) => MacAddresses.ElementAtOrDefault(card)
-        ?? $"{card:x}2:{BitConverter.ToString(Id.ToByteArray(), 0, 5).Replace('-', ':')}";
+        ?? $"{card:x}2:{BitConverter.ToString(_macSeed.ToByteArray(), 0, 5).Replace('-', ':')}";
 
     public static string CheckName(string field, string name) => NameForm().IsMatch(name)
         ? name

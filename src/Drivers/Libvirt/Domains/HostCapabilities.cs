@@ -10,6 +10,15 @@ namespace Microkernel.Drivers.Libvirt.Domains;
 internal sealed record HostCapabilities(
     IReadOnlyList<string> Machines, IReadOnlyList<string> CpuModels, IReadOnlyList<string> CpuFeatures, bool HasUefi)
 {
+    /// <summary>A kernel or microcode hides one or two. A CPU that lacks more is of another kind.</summary>
+    private const int HiddenFeaturesMax = 4;
+
+    /// <summary>A microcode update can take TSX away, and a guest that has it would no longer start.</summary>
+    private static readonly string[] Tsx = ["hle", "rtm"];
+
+    /// <summary>The host's CPU as a model with differences, in libvirt's XML; empty if it does not tell.</summary>
+    public string Cpu { get; private init; } = "";
+
     /// <summary>All models that libvirt has a name for.</summary>
     public IReadOnlyList<string> KnownModels { get; private init; } = [];
 
@@ -17,6 +26,9 @@ internal sealed record HostCapabilities(
     public IReadOnlyList<string>? AllFeatures { get; private init; }
 
     public string? Uuid { get; private init; }
+
+    /// <summary>What the CPU lacks for the guest's model, which QEMU calls unusable; null if not known.</summary>
+    private IReadOnlyList<string>? Lacks { get; init; }
 
     /// <summary>Reads what virsh prints.</summary>
     /// <param name="host">Of "capabilities".</param>
@@ -28,6 +40,7 @@ internal sealed record HostCapabilities(
             .Where(arch => Has(arch, "name", "x86_64")).Descendants("machine");
         var guest = XElement.Parse(domain);
         var modes = guest.Elements("cpu").Elements("mode").ToList();
+        var own = modes.Where(mode => Has(mode, "name", "host-model")).Elements().ToList();
         return new(
             [.. machines.Select(machine => machine.Value).Distinct()],
             // libvirt calls qemu64 unusable on Intel's CPUs because of SVM, which QEMU leaves out by itself.
@@ -35,11 +48,25 @@ internal sealed record HostCapabilities(
             [.. FeaturesIn(modes)],
             guest.Elements("os").Descendants("value").Any(value => value.Value == "efi"))
         {
+            Cpu = own is [] ? "" : new XElement("cpu", own).ToString(SaveOptions.DisableFormatting),
             KnownModels = [.. modes.Elements("model").Select(one => one.Value), "qemu64"],
             AllFeatures = baseline is null ? null : [.. FeaturesIn([XElement.Parse(baseline), .. modes])],
             Uuid = XElement.Parse(host).Element("host")?.Element("uuid")?.Value,
         };
     }
+
+    /// <summary>Turns the output of "hypervisor-cpu-baseline --features" into a value for cpu-model.</summary>
+    public static string ModelIn(string baseline)
+    {
+        var cpu = XElement.Parse(baseline);
+        var removed = FeaturesIn([cpu], "disable").Union(FeaturesIn([cpu]).Intersect(Tsx));
+        return cpu.Element("model")!.Value + Without(removed);
+    }
+
+    /// <param name="expanded">The output of "cpu-baseline --features" for the guest's model.</param>
+    public HostCapabilities WithModel(string expanded) => AllFeatures is null
+        ? this
+        : this with { Lacks = [.. FeaturesIn([XElement.Parse(expanded)]).Except(AllFeatures)] };
 
     /// <summary>Returns what it lacks for a machine; null for nothing.</summary>
     /// <param name="machine">Of a guest.</param>
@@ -48,16 +75,26 @@ internal sealed record HostCapabilities(
     {
         _ when !Machines.Contains(machine.Type) => $"its QEMU has no machine type {machine.Type}",
         { CpuModel: { } model } when !KnownModels.Contains(model) => $"its libvirt knows no CPU model {model}",
-        { CpuModel: { } model } when (machine.IsPinned || !isEmulated) && !CpuModels.Contains(model) =>
-            $"its CPU cannot provide {model}",
+        _ when (machine.IsPinned || !isEmulated) && AgainstModel(machine) is { } reason => reason,
         _ when AllFeatures is not null && machine.CpuFeatures.Except(AllFeatures).FirstOrDefault() is { } feature =>
             $"its CPU has no feature {feature}",
         { HasUefi: true } when !HasUefi => "it has no UEFI firmware (install ovmf)",
         _ => null,
     };
 
-    private static IEnumerable<string> FeaturesIn(IEnumerable<XElement> cpus) => cpus.Elements("feature")
-        .Where(one => Has(one, "policy", "require")).Select(one => one.Attribute("name")!.Value);
+    private string? AgainstModel(GuestMachine machine) => Lacks?.Except(machine.RemovedFeatures).ToList() switch
+    {
+        _ when machine.CpuModel is null || CpuModels.Contains(machine.CpuModel) => null,
+        [] when machine.RemovedFeatures.Count > 0 => null,
+        { Count: > 0 and <= HiddenFeaturesMax } lacks =>
+            $"its CPU has no {string.Join(", ", lacks)}; restart it with next.cpu-model={machine.Cpu}{Without(lacks)}",
+        _ => $"its CPU cannot provide {machine.CpuModel}",
+    };
+
+    private static string Without(IEnumerable<string> features) => string.Concat(features.Select(name => $",-{name}"));
+
+    private static IEnumerable<string> FeaturesIn(IEnumerable<XElement> cpus, string policy = "require") => cpus
+        .Elements("feature").Where(one => Has(one, "policy", policy)).Select(one => one.Attribute("name")!.Value);
 
     private static bool Has(XElement element, string attribute, string value) =>
         element.Attribute(attribute)?.Value == value;

@@ -63,10 +63,15 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         (await Virsh.RunAsync(deadline, ["-q", "-c", $"{driver}:///system", .. arguments])).Trim();
 
     /// <summary>Asks the guest to shut down, and returns whether its power had to be cut although it lived.</summary>
-    public async Task<bool> StopAsync(GuestProcess process, StopBudget budget, CancellationToken deadline)
+    /// <param name="process">The guest's.</param>
+    /// <param name="budget">Its time.</param>
+    /// <param name="hangs">Tells whether it is known not to react.</param>
+    /// <param name="deadline">Fires at the action's timeout.</param>
+    public async Task<bool> StopAsync(
+        GuestProcess process, StopBudget budget, Func<bool> hangs, CancellationToken deadline)
     {
         var state = await HasAsync(process, deadline) ? await StateAsync(process, budget.Step, deadline) : null;
-        var hasFailed = state is DomainAgent.Suspended || state?.Split(' ')[0] == "crashed";
+        var hasFailed = state is DomainAgent.Suspended || state?.Split(' ')[0] == "crashed" || StaysPaused(state);
         if (state?.Split(' ')[0] == "pmsuspended")
         {
             await TryVirshAsync(budget.Step, "dompmwakeup", $"{process.Id}");
@@ -79,6 +84,7 @@ internal abstract class Hypervisor(string driver) : IHypervisor
             // A slow virsh is left to finish: on a busy host, a new one would be no quicker.
             button = button.IsCompleted ? VirshAsync(pressing.Token, "shutdown", $"{process.Id}") : button;
             await WaitForEndAsync(process, budget.GraceLeft < budget.Step ? budget.GraceLeft : budget.Step, deadline);
+            hasFailed = hangs();
         }
 
         await pressing.CancelAsync();
@@ -87,6 +93,11 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         await button.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return isCut;
     }
+
+    /// <summary>libvirt ends the other pauses by itself, such as that at the end of a migration.</summary>
+    private static bool StaysPaused(string? state) =>
+        state is "paused (user)" or "paused (I/O error)" or "paused (watchdog)" or "paused (crashed)"
+            or "paused (unknown)";
 
     /// <summary>Ends the process, and does so without libvirt if that takes longer than the patience.</summary>
     public async Task PowerOffAsync(GuestProcess process, TimeSpan patience, CancellationToken deadline)

@@ -10,7 +10,7 @@ internal static class NextStart
     public static IReadOnlyList<string> Names { get; } =
     [
         "memory", "cpus", "cpu-model", "machine", "profile", "accelerator", "bridges", "mac-addresses", "ssh-keys",
-        "address", "gateway", "dns", "vlan", "network-config", "instance-id", "sleep",
+        "address", "gateway", "dns", "vlan", "network-config", "instance-id", "sleep", "generation-id",
     ];
 
     /// <exception cref="AgentArgumentException">A parameter cannot wait.</exception>

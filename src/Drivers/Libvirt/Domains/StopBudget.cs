@@ -18,6 +18,9 @@ internal sealed class StopBudget(TimeSpan timeout, TimeSpan? wantedGrace, TimePr
     /// <summary>For an answer of libvirt, and between presses of the button, which a booting guest misses.</summary>
     public TimeSpan Step => Shorter(TimeSpan.FromSeconds(15), timeout / 6);
 
+    /// <summary>Whether a guest that obeys the button has had the time to write to its disks.</summary>
+    public bool HadTimeToReact => time.GetElapsedTime(_begun) >= TimeSpan.FromSeconds(45);
+
     /// <summary>How long the action can still wait for work that it does not depend on.</summary>
     public TimeSpan Spare => timeout - Shorter(TimeSpan.FromSeconds(30), timeout / 6) - time.GetElapsedTime(_begun);
 

@@ -3,7 +3,7 @@ using Microkernel.V1;
 
 namespace Microkernel.Workflows;
 
-/// <summary>Checks a new guest against its hosts, and fixes its machine type and CPU to what they all have.</summary>
+/// <summary>Checks a new guest against its hosts, and fixes its hardware to what they all have.</summary>
 public static partial class GuestHardware
 {
     /// <summary>Families of QEMU's models, the one with the most instructions first.</summary>
@@ -28,43 +28,69 @@ public static partial class GuestHardware
     /// <param name="earlier">Its parameters in a backup, whose hardware it keeps if the hosts have that.</param>
     /// <exception cref="MistakeException">A host cannot run it.</exception>
     public static async Task<bool> FixAsync(
-        string guest, Dictionary<string, string> parameters, IEnumerable<string> nodes, IClusterReader cluster,
+        string guest, Dictionary<string, string> parameters, IReadOnlyList<string> nodes, IClusterReader cluster,
         CancellationToken cancellation, IReadOnlyDictionary<string, string>? earlier = null)
     {
-        var hosts = (await Task.WhenAll(nodes.Select(DescribeAsync))).ToList();
-        if (hosts.Exists(host => host.Machines.Count == 0))
+        var hosts = await DescribeAsync(parameters);
+        if (hosts.Select(host => host.Obstacle).Zip(nodes).FirstOrDefault(one => one.First.Length > 0)
+            is ({ } obstacle, { } lacking))
+        {
+            throw Mistakes.Refused("", $"{lacking} could not run {guest}: {obstacle}", "Fix that and repeat.");
+        }
+
+        if (hosts.Any(host => host.Machines.Count == 0))
         {
             return false;
         }
 
-        var (machines, models) = (Common(host => host.Machines), Common(host => host.CpuModels));
-        var features = Mitigations.Intersect(Common(host => host.CpuFeatures)).Select(name => $",+{name}");
+        var machines = Common(host => host.Machines);
         var oldMachine = earlier?.GetValueOrDefault("machine") ?? "";
-        var oldModel = earlier?.GetValueOrDefault("cpu-model")?.Split(',')[0] ?? "";
         var isQ35 = oldMachine.Length == 0
             ? parameters.GetValueOrDefault("firmware", "bios") != "bios"
             : oldMachine.Contains("q35", StringComparison.Ordinal);
         parameters["machine"] = machines.Contains(oldMachine) ? oldMachine : NewestMachine(machines, isQ35);
-        var model = models.Contains(oldModel) ? oldModel : BestCpu(models);
-        parameters.TryAdd("cpu-model", model + string.Concat(features));
-        return models.Contains(parameters["cpu-model"].Split(',')[0])
-            ? true
-            : throw Mistakes.Invalid(
-                "cpu_model", parameters["cpu-model"], $"a model that both hosts have, such as {BestCpu(models)}");
+        parameters["generation-id"] = $"{Guid.NewGuid()}";
+        if (parameters.TryGetValue("cpu-model", out var given))
+        {
+            return await IsUsableAsync(given)
+                ? true
+                : throw Mistakes.Invalid(
+                    "cpu_model", given, $"a model that both hosts have, such as {await ChooseCpuAsync()}");
+        }
+
+        var features = Mitigations.Intersect(Common(host => host.CpuFeatures)).Select(name => $",+{name}");
+        parameters["cpu-model"] = await ChooseCpuAsync() + string.Concat(features);
+        return true;
+
+        // Hosts of different vendors have no baseline.
+        async Task<string> ChooseCpuAsync()
+        {
+            var old = (earlier?.GetValueOrDefault("cpu-model") ?? "").Split(',').Where(part => part is not ['+', ..]);
+            var baselines = hosts.Any(host => host.Cpu.Length == 0)
+                ? []
+                : await DescribeAsync(parameters, [.. hosts.Select(host => host.Cpu)]);
+            foreach (var model in baselines.Select(host => host.CommonCpuModel).Prepend(string.Join(',', old)))
+            {
+                if (model.Length > 0 && await IsUsableAsync(model))
+                {
+                    return model;
+                }
+            }
+
+            return BestCpu(Common(host => host.CpuModels));
+        }
+
+        async Task<bool> IsUsableAsync(string model) =>
+            (await DescribeAsync(new(parameters) { ["cpu-model"] = model })).All(host => host.Obstacle.Length == 0);
 
         List<string> Common(Func<DescribeGuestHostResponse, IEnumerable<string>> of) =>
             [.. hosts.Select(of).Aggregate(Enumerable.Intersect)];
 
-        async Task<DescribeGuestHostResponse> DescribeAsync(string node)
-        {
-            var request = new DescribeGuestHostRequest { Node = node, Guest = guest, Parameters = { parameters } };
-            var host = await cluster.AskGuestHostAsync(
-                (driver, options) => driver.DescribeGuestHostAsync(request, options), cancellation);
-            var obstacle = host?.Obstacle ?? "";
-            return obstacle.Length == 0
-                ? host ?? new()
-                : throw Mistakes.Refused("", $"{node} could not run {guest}: {obstacle}", "Fix that and repeat.");
-        }
+        Task<DescribeGuestHostResponse[]> DescribeAsync(Dictionary<string, string> asked, params string[] cpus) =>
+            Task.WhenAll(nodes.Select(async node => await cluster.AskGuestHostAsync(
+                (driver, options) => driver.DescribeGuestHostAsync(
+                    new() { Node = node, Guest = guest, Parameters = { asked }, Cpus = { cpus } }, options),
+                cancellation) ?? new()));
     }
 
     /// <summary>Turns a driver's refusal into a mistake in the recipe's field, if it names a parameter.</summary>

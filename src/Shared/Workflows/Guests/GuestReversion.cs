@@ -43,6 +43,8 @@ internal sealed record GuestReversion(string Backup, List<V1.Object> Volumes, Di
         var parameters = OfDisks.ToDictionary(name => name, name => backup.Parameters.GetValueOrDefault(name, ""));
         parameters["volumes"] = string.Join(',', hasState ? names[..^1] : names);
         parameters["state-volume"] = hasState ? names[^1] : "";
+        parameters["generation-id"] = $"{Guid.NewGuid()}";
+        parameters["next.generation-id"] = "";
         return new(backup.Path, volumes, parameters);
     }
 

@@ -13,8 +13,8 @@ internal static class NewGuest
         GuestRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
     {
         Check(recipe);
-        var volumes = recipe.Disks.Select((_, index) => NameOf($"disk{index}", "")).ToList();
-        var parameters = ParametersOf(recipe, volumes, () => NameOf("state", "-"));
+        var volumes = recipe.Disks.Select((_, index) => NameOf($"disk{index}")).ToList();
+        var parameters = ParametersOf(recipe, volumes, () => NameOf("state"));
         var objects = GuestObjects.Guest(recipe.Name, parameters).ToList();
         if (recipe.HasUserData)
         {
@@ -65,16 +65,15 @@ internal static class NewGuest
 
         return objects;
 
-        string NameOf(string part, string joint) =>
-            recipe.Reuse ? KeptName($"{recipe.Name}-{part}", joint, storage) : $"{recipe.Name}-{part}";
+        string NameOf(string part) =>
+            recipe.Reuse ? KeptName($"{recipe.Name}-{part}", storage) : $"{recipe.Name}-{part}";
     }
 
     /// <summary>Returns the name under which a deleted volume's data is kept. A revert has added a letter.</summary>
-    private static string KeptName(string name, string joint, Storage storage)
+    private static string KeptName(string name, Storage storage)
     {
         var kept = storage.Pools.SelectMany(pool => pool.Stored).Except(storage.All.Select(one => one.Name()));
-        return kept.Where(one => one == name || (one[..^1] == name + joint && char.IsAsciiLetterLower(one[^1])))
-            .Order(StringComparer.Ordinal).ToArray() switch
+        return kept.Where(one => GuestVolumes.OriginalOf(one) == name).Order(StringComparer.Ordinal).ToArray() switch
         {
             [] => name,
             [var only] => only,

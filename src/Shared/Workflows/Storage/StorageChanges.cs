@@ -40,10 +40,8 @@ internal static class StorageChanges
         var volumes = GuestVolumes.Of(guest);
         var first = storage.Find("volume", StorageObjects.VolumeAgent, volumes[0]);
         GuestObjects.NodesOf(storage, [Storage.PoolOf(first), recipe.Pool], "pool");
-        // After a revert, its disks have a letter after their number.
         var volume = Enumerable.Range(0, volumes.Length + 1).Select(n => $"{name}-disk{n}")
-            .First(free => !volumes.Any(used => used.StartsWith(free, StringComparison.Ordinal)
-                && used[free.Length..] is "" or [>= 'a' and <= 'z']));
+            .Except(volumes.Select(GuestVolumes.OriginalOf)).First();
         V1.Object[] objects = [.. StorageObjects.Volume(volume, disk), .. GuestObjects.Uses(name, volume)];
         storage.RequireNew(objects, recipe.Reuse);
         storage.Accommodate(objects);

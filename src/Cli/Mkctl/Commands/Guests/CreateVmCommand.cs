@@ -30,7 +30,7 @@ internal sealed class CreateVmCommand : StorageChangeCommand
 
     private readonly Option<string?> _cpuModel = new("--cpu-model")
     {
-        Description = "A CPU model of QEMU that both hosts support. Default: the newest such model.",
+        Description = "A CPU model of QEMU that both hosts support. Default: the nearest to their CPUs.",
         HelpName = "MODEL",
     };
 

@@ -1,11 +1,9 @@
-using Microkernel.Driver;
-
-namespace Microkernel.Drivers.Ocf;
+namespace Microkernel.Driver;
 
 /// <summary>Judges links by their carrier and its recent past. Each is to be asked about every second.</summary>
 /// <param name="time">The clock.</param>
 /// <param name="folder">The kernel's folder of interfaces.</param>
-internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/net")
+public sealed class Carriers(TimeProvider time, string folder = "/sys/class/net")
 {
     /// <summary>The core moves a running resource away from an obstacle with this code.</summary>
     public const string Unreachable = "MK-NO-LINK";
@@ -15,7 +13,7 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
     /// <summary>A classic spanning tree blocks a port for 30 s after its link has returned.</summary>
     public static readonly TimeSpan SteadyAfter = TimeSpan.FromSeconds(45);
 
-    /// <summary>When a switch restarts, all hosts must have reported their loss before an address leaves one.</summary>
+    /// <summary>When a switch restarts, all hosts must have reported their loss before a resource leaves one.</summary>
     private static readonly TimeSpan DownAfter = TimeSpan.FromSeconds(4);
 
     /// <summary>How much sooner a link is down for each recent outage, however long that was.</summary>
@@ -24,7 +22,7 @@ internal sealed class Carriers(TimeProvider time, string folder = "/sys/class/ne
     private readonly Cables _cables = new(folder);
     private readonly Dictionary<string, (bool IsUp, long? Since, int Outages)> _seen = [];
 
-    /// <summary>Returns why an address should not be on a link; null if nothing is known against that.</summary>
+    /// <summary>Returns why a resource should not be on a link; null if nothing is known against that.</summary>
     public ResourceObstacle? Against(string link)
     {
         if (HasCarrier(link) is not { } isUp)

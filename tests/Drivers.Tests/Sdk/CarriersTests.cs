@@ -1,4 +1,4 @@
-namespace Microkernel.Drivers.Ocf.Tests.Network;
+namespace Microkernel.Driver.Tests;
 
 public sealed class CarriersTests : IDisposable
 {

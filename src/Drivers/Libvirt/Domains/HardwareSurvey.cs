@@ -1,0 +1,73 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Xml.Linq;
+
+namespace Microkernel.Drivers.Libvirt.Domains;
+
+/// <summary>Asks libvirt what this host's QEMU and CPU can do, and remembers it.</summary>
+internal sealed class HardwareSurvey(Hypervisor hypervisor)
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+
+    /// <summary>By whether the CPU is emulated.</summary>
+    private readonly ConcurrentDictionary<bool, (HostCapabilities? Found, long Time)> _capabilities = [];
+
+    private readonly ConcurrentDictionary<string, string> _expandedModels = [];
+
+    /// <summary>libvirt's UUID of this host; null until the host has been checked for a guest.</summary>
+    public string? HostUuid =>
+        _capabilities.Values.OrderByDescending(one => one.Time).FirstOrDefault().Found?.Uuid;
+
+    /// <summary>They change with an upgrade, which is more likely while something is missing.</summary>
+    public async Task<HostCapabilities?> CapabilitiesAsync(GuestSpec guest)
+    {
+        var isKnown = _capabilities.TryGetValue(guest.IsEmulated, out var last);
+        var found = await WithModelAsync(last.Found, guest.Machine.CpuModel);
+        var suffice = found is not null && found.Against(guest.Machine, guest.IsEmulated) is null;
+        if (isKnown && Stopwatch.GetElapsedTime(last.Time) < TimeSpan.FromSeconds(suffice ? 600 : 15))
+        {
+            return found;
+        }
+
+        found = await hypervisor.TryVirshAsync(Patience, ["domcapabilities", .. KindOf(guest)]) is { } domain
+            && await hypervisor.TryVirshAsync(Patience, "capabilities") is { } host
+                ? HostCapabilities.Read(host, domain, await BaselineAsync(guest, domain))
+                : null;
+        _capabilities[guest.IsEmulated] = (found, Stopwatch.GetTimestamp());
+        return await WithModelAsync(found, guest.Machine.CpuModel);
+    }
+
+    /// <summary>Lists the model and all features that some CPUs share; null if they are of different vendors.</summary>
+    public Task<string?> BaselineAsync(GuestSpec guest, string cpus) =>
+        AskAboutAsync(cpus, "hypervisor-cpu-baseline", KindOf(guest));
+
+    private static string[] KindOf(GuestSpec guest) =>
+        ["--arch=x86_64", $"--virttype={(guest.IsEmulated ? "qemu" : "kvm")}", "--machine=q35"];
+
+    /// <summary>QEMU says only that a model is unusable, and not which features it would need.</summary>
+    private async Task<HostCapabilities?> WithModelAsync(HostCapabilities? found, string? model)
+    {
+        if (model is null || found?.KnownModels.Except(found.CpuModels).Contains(model) != true)
+        {
+            return found;
+        }
+
+        var cpu = new XElement("cpu", new XElement("arch", "x86_64"), new XElement("model", model));
+        var expanded = _expandedModels.GetValueOrDefault(model) ?? await AskAboutAsync($"{cpu}", "cpu-baseline");
+        return expanded is null ? found : found.WithModel(_expandedModels[model] = expanded);
+    }
+
+    private async Task<string?> AskAboutAsync(string cpus, string command, params string[] options)
+    {
+        var file = Path.GetTempFileName();
+        try
+        {
+            await File.WriteAllTextAsync(file, cpus);
+            return await hypervisor.TryVirshAsync(Patience, [command, file, "--features", .. options]);
+        }
+        finally
+        {
+            File.Delete(file);
+        }
+    }
+}
