@@ -244,8 +244,9 @@ class UseTrial(CareTrial):
         self.await_backup()
 
     def backups(self):
-        return json.loads(self.cluster.run(
-            "pgbackrest --config=/etc/microkernel/patroni/patroni/pgbackrest.conf info --output=json"))[0]["backup"]
+        stanzas = json.loads(self.cluster.run(
+            "pgbackrest --config=/etc/microkernel/patroni/patroni/pgbackrest.conf info --output=json"))
+        return [one for stanza in stanzas for one in stanza["backup"]]
 
     def await_backup(self):
         self.settle()

@@ -168,7 +168,8 @@ class Keeper:
             slots.tune(self.member, self.keys, self.facts, self.users_slots)
 
     def copy_slots(self):
-        if self.facts and self.facts["receiver"] and (self.users_slots or self.primary_report.get("slots")):
+        if self.facts and self.facts["receiver"] and (
+                self.users_slots or self.primary_report.get("slots") or self.copies.loaded_at):
             self.copies.follow(self.member, self.keys, self.facts, self.users_slots)
 
     def provide_roles(self):

@@ -117,6 +117,7 @@ class Copies:
         originals = self.originals = {} if found["is_replica"] else of_users(found["slots"], member, keys)
         if found["is_replica"] or is_held(member.node, keys) or config.get("ignore_slots") != IGNORED:
             return
+        self.loaded_at = {name: when for name, when in self.loaded_at.items() if name in originals}
         for name in sorted({*own, *originals} - {*(config.get("slots") or {})}):
             copy, original = own.get(name), originals.get(name)
             if copy and not copy["active"]:
