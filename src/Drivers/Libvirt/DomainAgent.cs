@@ -185,6 +185,7 @@ internal sealed partial class DomainAgent : IResourceAgent
         _guests.Problems.Set(guest.Name, ProblemSource.Monitor, null);
         var backup = _running.Backups.CancelAsync(guest, budget.Step);
         var isCut = await _hypervisor.StopAsync(guest.Process, budget, _running.WatchForHang(guest, budget), deadline);
+        var waited = budget.Grace - budget.GraceLeft;
         await backup;
         _running.Forget(guest);
         _guests.Cleanup.Note(guest);
@@ -193,8 +194,8 @@ internal sealed partial class DomainAgent : IResourceAgent
             return new(Outcome.Ok, ResourceState.Stopped);
         }
 
-        LogPowerCut(_logger, guest.Name, budget.Grace.TotalSeconds);
-        _guests.Problems.ReportPowerCut(guest.Name, budget.Grace);
+        LogPowerCut(_logger, guest.Name, Math.Min(budget.Grace.TotalSeconds, Math.Round(waited.TotalSeconds)));
+        _guests.Problems.ReportPowerCut(guest.Name, waited < budget.Grace ? null : budget.Grace);
         return new(Outcome.Ok, ResourceState.Stopped, "it did not shut down in time, so its power was cut");
     }
 

@@ -17,14 +17,15 @@ internal sealed class GuestCheck(VolumeHooks volumes, Hypervisor hypervisor, Gue
     {
         var guest = GuestSpec.ReadLeniently(cluster: "", resource.Name, resource.Parameters);
         var host = await LookAsync(guest, cancellationToken);
-        ResourceObstacle?[] obstacles =
-        [
-            .. guest.Volumes.Select(volumes.ObstacleOf),
-            host.Against(guest) is { } reason ? new ResourceObstacle("MK-GUEST-HOST", reason) : null,
-            links.Look(guest),
-        ];
-        // Only a dead link drives a running guest away, so nothing else may hide it.
-        var obstacle = obstacles.OfType<ResourceObstacle>().MaxBy(one => one.Code == Carriers.Unreachable);
+        var lack = guest.Volumes.Select(volumes.ObstacleOf).FirstOrDefault(found => found is not null)
+            ?? (host.Against(guest) is { } reason ? new ResourceObstacle("MK-GUEST-HOST", reason) : null);
+        // Only the code of a dead link drives a running guest away.
+        var obstacle = links.Look(guest) switch
+        {
+            { Code: Carriers.Unreachable } dead when lack is not null =>
+                new ResourceObstacle(dead.Code, $"{dead.Reason}, and {lack.Reason}"),
+            var link => lack ?? link,
+        };
         return new(obstacle, new GuestAutostart().LibvirtRemedy(guest.Name));
     }
 

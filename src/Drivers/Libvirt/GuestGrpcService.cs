@@ -48,7 +48,6 @@ internal sealed class GuestGrpcService(
         var host = await check.LookAsync(guest, context.CancellationToken);
         var obstacle = host.Against(guest) ?? CdDrives.Against(guest, await CdDrives.ReachableAsync(guest, hypervisor));
         var cpus = string.Concat(request.Cpus);
-        var baseline = cpus.Length == 0 ? null : await check.Hardware.BaselineAsync(guest, cpus);
         return new DescribeGuestHostResponse
         {
             Obstacle = obstacle ?? (host is { IsXen: false, Capabilities: null } ? "libvirt does not respond" : ""),
@@ -56,7 +55,7 @@ internal sealed class GuestGrpcService(
             CpuModels = { host.Capabilities?.CpuModels ?? [] },
             CpuFeatures = { host.Capabilities?.CpuFeatures ?? [] },
             Cpu = host.Capabilities?.Cpu ?? "",
-            CommonCpuModel = baseline is null ? "" : HostCapabilities.ModelIn(baseline),
+            CommonCpuModel = cpus.Length == 0 ? "" : await check.Hardware.CommonModelAsync(guest, cpus),
         };
     });
 

@@ -45,9 +45,16 @@ internal sealed class GuestProblems(IStatePublisher state, TimeProvider time)
         guest, Enum.GetValues<ProblemSource>().Select(source => _found.GetValueOrDefault((guest, source)).Problem)
             .FirstOrDefault(problem => problem is not null));
 
-    public void ReportPowerCut(string guest, TimeSpan grace) => Set(guest, ProblemSource.PowerCut, new(
-        "MK-GUEST-POWER-CUT", $"{guest} did not shut down within {AgentDuration.Format(grace)}, and lost its power.",
-        $"Make it obey the power button, or allow more time: mkctl set {guest} shutdown-timeout=30m"));
+    /// <param name="guest">Its name.</param>
+    /// <param name="grace">The time that it has had; null if it was not waited for.</param>
+    public void ReportPowerCut(string guest, TimeSpan? grace)
+    {
+        var (cause, remedy) = grace is { } time
+            ? ($"did not shut down within {AgentDuration.Format(time)}",
+                $"Make it obey the power button, or allow more time: mkctl set {guest} shutdown-timeout=30m")
+            : ("was paused or hung", "Check its file systems.");
+        Set(guest, ProblemSource.PowerCut, new("MK-GUEST-POWER-CUT", $"{guest} {cause}, and lost its power.", remedy));
+    }
 
     /// <summary>Corrects what the cluster has of a guest that no monitor looks at here.</summary>
     /// <param name="guest">It does not run on this host.</param>

@@ -62,8 +62,8 @@ internal sealed class RunningGuests(
             ?? (qemu?.HasLostItsTpm() == true ? "its TPM has ended, and returns only with a restart" : null)
             ?? (hasChannel || guest.RestartsWhenSilentFor is null ? null : "its profile has no guest agent to ask");
         var hung = Backups.ProblemOfFreeze(guest) ?? AgentWatch.ProblemOf(guest.Name, await silence);
-        var problem = hung ?? links.ProblemOf(guest.Name) ?? missedBackup ?? (setting is null ? null : new(
-            "MK-GUEST-SETTING", $"{guest.Name} does not run as declared: {setting}.", "Fix that; it keeps running."));
+        var problem = new[] { hung, missedBackup, links.ProblemOf(guest.Name), ProblemOfSetting(guest.Name, setting) }
+            .OfType<ResourceProblem>().MaxBy(one => one.IsCritical);
         return judged with { Attributes = [Report(guest, problem), .. await addresses] };
 
         // An agent takes one question at a time.
@@ -95,6 +95,9 @@ internal sealed class RunningGuests(
             _knownBytes.TryRemove(volume, out _);
         }
     }
+
+    private static ResourceProblem? ProblemOfSetting(string guest, string? flaw) => flaw is null ? null : new(
+        "MK-GUEST-SETTING", $"{guest} does not run as declared: {flaw}.", "Fix that; it keeps running.");
 
     private AttributeChange Report(GuestSpec guest, ResourceProblem? problem) =>
         problems.Set(guest.Name, ProblemSource.Monitor, problem);

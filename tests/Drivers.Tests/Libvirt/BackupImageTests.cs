@@ -110,7 +110,8 @@ public sealed class BackupImageTests : IDisposable
         await Assert.ThrowsAsync<ResourceActionException>(PrepareAsync);
 
         Assert.False(BackupFolder.Find(_folder.Path).Single().Verified);
-        Run("cp whole disk.qcow2");
+        await Assert.ThrowsAsync<ResourceActionException>(() => DiskImage.ReadAsync(Image, Cancel));
+        Run("cp whole disk.qcow2; rm disk.qcow2.damaged");
         await PrepareAsync();
         Assert.True(BackupFolder.Find(_folder.Path).Single().Verified);
 

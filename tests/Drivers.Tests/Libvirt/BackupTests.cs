@@ -63,11 +63,11 @@ public sealed class BackupTests : IDisposable
         File.WriteAllText($"{rotten}/a.qcow2", "an imagE");
         BackUp(day: 3);
 
-        var damaged = await new Retention(BackupTarget.Of(_target.Path), Folder, keep: 3)
+        var damage = await new Retention(BackupTarget.Of(_target.Path), Folder, keep: 3)
             .ApplyAsync(BackUp(day: 4), Now, TestContext.Current.CancellationToken);
 
         Assert.Equal([1, 3, 4], Days());
-        Assert.Equal([rotten], damaged);
+        Assert.Equal($"{rotten} has changed on its target", damage);
     }
 
     [Theory]

@@ -51,12 +51,14 @@ public sealed class HostHardwareTests
     }
 
     [Fact]
-    public void CommonModel_LacksWhatAHostLacks_AndTsx() => Assert.Equal(
-        "Icelake-Server,-mpx,-rtm",
-        HostCapabilities.ModelIn("""
-            <cpu><model>Icelake-Server</model><feature policy="require" name="rtm"/>
-              <feature policy="require" name="vmx"/><feature policy="disable" name="mpx"/></cpu>
-            """));
+    public void CommonModel_LacksWhatAHostLacksAndTsx_AndHasTheInstructionsOfCurrentSystems() => Assert.Equal(
+        "Snowridge,-mpx,-rtm,+avx2",
+        HostCapabilities.ModelIn(
+            """
+            <cpu><model>Snowridge</model><feature policy="require" name="avx2"/><feature policy="require" name="vmx"/>
+              <feature policy="disable" name="mpx"/><feature policy="disable" name="vmx-ept"/></cpu>
+            """,
+            """<cpu><feature policy="require" name="rtm"/><feature policy="require" name="movbe"/></cpu>"""));
 
     [Theory]
     [InlineData("03000200-0400-0500-0006-000700080009", true)]

@@ -33,6 +33,7 @@ public sealed class RealGuestHardwareTests(LibvirtHost host) : IClassFixture<Lib
     [InlineData("next.cpu-model", "Westmere,+aes,+sse4.2", "")]
     [InlineData("next.cpu-model", "Haswel", "its libvirt knows no CPU model Haswel")]
     [InlineData("next.cpu-model", "Westmere,+md-claer", "its CPU has no feature md-claer")]
+    [InlineData("next.cpu-model", "Westmere,-xsaves,-xsavs", "its libvirt knows no CPU feature xsavs")]
     [InlineData("next.bridges", "br9", "it has no bridge br9")]
     public async Task Host_AskedAboutAnEdit_NamesWhatItLacks(string name, string value, string obstacle)
     {
@@ -60,8 +61,8 @@ public sealed class RealGuestHardwareTests(LibvirtHost host) : IClassFixture<Lib
 
         Assert.Equal("", (await DescribeAsync(model)).Obstacle);
         Assert.Matches(
-            "has no [a-z_-]+; restart it with next.cpu-model=",
-            (await DescribeAsync(model[..model.LastIndexOf(',')])).Obstacle);
+            "has no vme; restart it with next.cpu-model=.*,-vme$",
+            (await DescribeAsync(model.Replace(",-vme", "", StringComparison.Ordinal))).Obstacle);
         var guest = await host.StartAsync("common", LibvirtHost.Obedient, "machine=pc", $"cpu-model={model}");
         Assert.Matches("rdtscp=off", await host.RunAsync("pgrep -af guest=[c]ommon"));
         await host.DoAsync(guest, ResourceAction.Stop);
@@ -79,14 +80,16 @@ public sealed class RealGuestHardwareTests(LibvirtHost host) : IClassFixture<Lib
     }
 
     [Fact]
-    public async Task Guest_WhoseBridgeHasLostItsCable_IsReportedAsUnreachable_UnlessTheBridgeHasNone()
+    public async Task Guest_WhoseBridgeHasLostItsCable_IsUnreachable_WhateverItsInnerAndFutureBridgesDo()
     {
         LibvirtHost.SkipUnlessPossible();
         await host.RunAsync("""
             ip link add inner up type bridge; ip link add outer up type bridge
             ip link add card up master outer type veth peer name switch; ip link set switch up
+            ip link add spare up type bridge; ip link add card2 up master spare type veth peer name unplugged
             """);
         var guest = await host.StartAsync("cable", LibvirtHost.Obedient, "bridges=inner,outer");
+        guest.Parameters["next.bridges"] = "inner,outer,spare";
         await host.DoAsync(guest, ResourceAction.Monitor);
 
         await host.RunAsync("ip link set switch down");

@@ -97,7 +97,7 @@ public sealed class RealGuestStopTests(LibvirtHost host) : IClassFixture<Libvirt
         var stop = host.DoAsync(guest, ResourceAction.Stop, seconds: 3660);
 
         await Eventually.TrueAsync(() => stop.IsCompleted, "the stop has ended", seconds: 120);
-        Assert.Equal(Outcome.Ok, (await stop).Outcome);
+        Assert.Matches("MK-GUEST-POWER-CUT .*was paused", ProblemIn(await stop));
     }
 
     [Fact]

@@ -70,7 +70,7 @@ internal static class GuestRule
         var present = GuestVolumes.Of(stored);
         var swaps = declared.Except(present).Join(
             present.Except(declared), GuestVolumes.OriginalOf, GuestVolumes.OriginalOf,
-            (named, used) => $"it names {named}, but {stored.Name()} has been put back to a backup and uses {used}. "
+            (named, used) => $"it names {named}, but after a revert {stored.Name()} uses {used}. "
                 + "Export its manifest again. To change its disks on purpose, use 'mkctl set'");
         return swaps.FirstOrDefault();
     }

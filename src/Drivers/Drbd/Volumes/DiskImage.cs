@@ -21,6 +21,10 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
         {
             BackupFiles.TryPin(file.DirectoryName!);
             RequireLength(file);
+            if (File.Exists(path + BackupFiles.Damaged))
+            {
+                throw Changed(path);
+            }
         }
 
         var image = File.Exists(path)
@@ -35,16 +39,16 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB)
     public async Task RequireHashAsync(CancellationToken deadline)
     {
         var file = new FileInfo(Path);
-        if (IsOfBackup(file) && BackupFiles.HashesIn(file.DirectoryName!).TryGetValue(file.Name, out var written))
+        if (IsOfBackup(file) && BackupFiles.HashesIn(file.DirectoryName!).TryGetValue(file.Name, out var written)
+            && await BackupFiles.HashAsync(Path, deadline) != written)
         {
-            var isIntact = await BackupFiles.HashAsync(Path, deadline) == written;
-            BackupFiles.Note(Path, isIntact);
-            if (!isIntact)
-            {
-                throw new ResourceActionException($"{Path} is damaged: it has changed since its backup");
-            }
+            BackupFiles.MarkDamaged(Path);
+            throw Changed(Path);
         }
     }
+
+    private static ResourceActionException Changed(string path) =>
+        new($"{path} has changed since its backup: restore another one, or repair it and remove its .damaged file");
 
     /// <summary>What a qcow2 image has lost would be copied as zeros.</summary>
     private async Task<bool> IsWholeAsync(CancellationToken deadline)

@@ -54,7 +54,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         }
 
         var reason = standing.Failure ?? (schedule.IsMissed(standing.Due, now) ? "it has not ended in time" : null);
-        return reason is null ? ProblemOfDamage(guest, standing.Damaged) : new(
+        return reason is null ? ProblemOfDamage(guest, standing.Damage) : new(
             "MK-GUEST-BACKUP", $"{guest.Name} has missed its backup to {schedule.Directory}: {reason.TrimEnd('.')}.",
             $"Fix that, and try it: mkctl vm backup {guest.Name}");
     }
@@ -102,10 +102,9 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         }
     }
 
-    private static ResourceProblem? ProblemOfDamage(GuestSpec guest, List<string> damaged) =>
-        damaged is [] ? null : new(
-            "MK-GUEST-BACKUP", $"The target has damaged a backup of {guest.Name}: {damaged[0]}.",
-            "Check its disks. The next backup ends this warning.");
+    private static ResourceProblem? ProblemOfDamage(GuestSpec guest, string? damage) => damage is null ? null : new(
+        "MK-GUEST-BACKUP", $"Of the stored backups of {guest.Name}, {damage.TrimEnd('.')}.",
+        "Check the target's disks. The next backup looks again.");
 
     private void EndLeftExport(GuestSpec guest, Standing standing)
     {
@@ -180,7 +179,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         {
             var path = await new BackupRun(guest, source, folder, files.ProgressOf(guest.Name))
                 .RunAsync(target, setup.Time, percent => Publish(guest, $"{id} running {percent}"), ended);
-            StandingOf(guest).Damaged =
+            StandingOf(guest).Damage =
                 await new Retention(target, folder, schedule?.Keep ?? int.MaxValue).ApplyAsync(path, now, ended);
             return await target.CallAsync(() => BackupFolder.Find(path).Single(), ended);
         }
@@ -234,8 +233,8 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
 
         public string? Failure { get; private set; }
 
-        /// <summary>The stored backups in which the last run has found damage.</summary>
-        public List<string> Damaged { get; set; } = [];
+        /// <summary>What the last run has found wrong with a stored backup.</summary>
+        public string? Damage { get; set; }
 
         public void Reschedule(BackupSchedule? schedule, DateTimeOffset now)
         {

@@ -5,18 +5,26 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 /// <summary>Removes old backups, once the one that takes their place as the oldest has proved to be whole.</summary>
 internal sealed class Retention(BackupTarget target, BackupFolder folder, int keep)
 {
-    /// <summary>Returns the backups that it has found damaged.</summary>
-    public async Task<List<string>> ApplyAsync(string newest, DateTimeOffset now, CancellationToken ended)
+    /// <summary>Returns what is wrong with a stored backup; null for nothing.</summary>
+    public async Task<string?> ApplyAsync(string newest, DateTimeOffset now, CancellationToken ended)
     {
         var damaged = new List<string>();
-        while (await target.CallAsync(() => folder.OldestKept(keep, newest), ended) is { } oldest
-            && !await IsIntactAsync(oldest, ended))
+        try
         {
-            damaged.Add(damaged.Contains(oldest) ? throw new IOException($"{oldest} is damaged") : oldest);
+            while (await target.CallAsync(() => folder.OldestKept(keep, newest), ended) is { } oldest
+                && !await IsIntactAsync(oldest, ended))
+            {
+                damaged.Add(damaged.Contains(oldest) ? throw new IOException($"{oldest} is damaged") : oldest);
+            }
+        }
+        catch (ResourceActionException e)
+        {
+            // That may pass, so it is no reason to remove this backup, or any other.
+            return $"one cannot be read, so none is removed: {e.Message}";
         }
 
         await target.CallAsync(() => folder.Prune(keep, newest, now), ended);
-        return damaged;
+        return damaged is [var first, ..] ? $"{first} has changed on its target" : null;
     }
 
     private async Task<bool> IsIntactAsync(string backup, CancellationToken ended)
@@ -25,7 +33,7 @@ internal sealed class Retention(BackupTarget target, BackupFolder folder, int ke
         {
             if (await BackupFiles.HashAsync($"{backup}/{name}", ended).WaitAsync(ended) != written)
             {
-                await target.CallAsync(() => BackupFiles.Note($"{backup}/{name}", isIntact: false), ended);
+                await target.CallAsync(() => BackupFiles.MarkDamaged($"{backup}/{name}"), ended);
                 return false;
             }
         }

@@ -35,6 +35,7 @@ internal sealed partial class GuestSpec
             throw reader.Wrong("bridges", $"the names of up to {DevicesMax} bridges");
         }
 
+        LastingBridges = [.. Bridges.Intersect(new ParameterReader(parameters, node: "").List("bridges"))];
         MacAddresses = reader.List("mac-addresses");
         if (MacAddresses.Count > 0 && (MacAddresses.Count != Bridges.Count || !MacAddresses.All(MacForm().IsMatch)))
         {
@@ -88,6 +89,9 @@ internal sealed partial class GuestSpec
     public IReadOnlyList<string> Volumes => StateVolume is null ? Disks : [.. Disks, StateVolume];
 
     public IReadOnlyList<string> Bridges { get; }
+
+    /// <summary>Those that it has whether or not it has started since next.bridges was set.</summary>
+    public IReadOnlyList<string> LastingBridges { get; }
 
     /// <summary>Empty when they follow from mac-seed, or else from the <see cref="Id"/>.</summary>
     public IReadOnlyList<string> MacAddresses { get; }

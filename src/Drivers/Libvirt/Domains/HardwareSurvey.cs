@@ -7,12 +7,15 @@ namespace Microkernel.Drivers.Libvirt.Domains;
 /// <summary>Asks libvirt what this host's QEMU and CPU can do, and remembers it.</summary>
 internal sealed class HardwareSurvey(Hypervisor hypervisor)
 {
+    /// <summary>No command lists the names that libvirt accepts.</summary>
+    private const string FeatureMap = "/usr/share/libvirt/cpu_map/x86_features.xml";
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     /// <summary>By whether the CPU is emulated.</summary>
     private readonly ConcurrentDictionary<bool, (HostCapabilities? Found, long Time)> _capabilities = [];
 
-    private readonly ConcurrentDictionary<string, string> _expandedModels = [];
+    private readonly ConcurrentDictionary<string, string?> _expandedModels = [];
 
     /// <summary>libvirt's UUID of this host; null until the host has been checked for a guest.</summary>
     public string? HostUuid =>
@@ -29,17 +32,35 @@ internal sealed class HardwareSurvey(Hypervisor hypervisor)
             return found;
         }
 
-        found = await hypervisor.TryVirshAsync(Patience, ["domcapabilities", .. KindOf(guest)]) is { } domain
-            && await hypervisor.TryVirshAsync(Patience, "capabilities") is { } host
-                ? HostCapabilities.Read(host, domain, await BaselineAsync(guest, domain))
-                : null;
+        found = await ReadAsync(guest);
+        _expandedModels.Clear();
         _capabilities[guest.IsEmulated] = (found, Stopwatch.GetTimestamp());
         return await WithModelAsync(found, guest.Machine.CpuModel);
     }
 
-    /// <summary>Lists the model and all features that some CPUs share; null if they are of different vendors.</summary>
-    public Task<string?> BaselineAsync(GuestSpec guest, string cpus) =>
-        AskAboutAsync(cpus, "hypervisor-cpu-baseline", KindOf(guest));
+    /// <summary>Returns a value for cpu-model that some CPUs provide; empty if their vendors differ.</summary>
+    public async Task<string> CommonModelAsync(GuestSpec guest, string cpus) =>
+        await BaselineAsync(guest, cpus) is { } baseline && await BaselineAsync(guest, cpus, "--features") is { } all
+            ? HostCapabilities.ModelIn(baseline, all)
+            : "";
+
+    private async Task<HostCapabilities?> ReadAsync(GuestSpec guest)
+    {
+        if (await hypervisor.TryVirshAsync(Patience, ["domcapabilities", .. KindOf(guest)]) is not { } domain
+            || await hypervisor.TryVirshAsync(Patience, "capabilities") is not { } host)
+        {
+            return null;
+        }
+
+        var names = File.Exists(FeatureMap)
+            ? XElement.Load(FeatureMap).Elements("feature").Attributes("name").Select(name => name.Value).ToList()
+            : null;
+        var found = HostCapabilities.Read(host, domain, await BaselineAsync(guest, domain, "--features"));
+        return found with { KnownFeatures = names };
+    }
+
+    private Task<string?> BaselineAsync(GuestSpec guest, string cpus, params string[] options) =>
+        AskAboutAsync(cpus, "hypervisor-cpu-baseline", [.. options, .. KindOf(guest)]);
 
     private static string[] KindOf(GuestSpec guest) =>
         ["--arch=x86_64", $"--virttype={(guest.IsEmulated ? "qemu" : "kvm")}", "--machine=q35"];
@@ -52,9 +73,13 @@ internal sealed class HardwareSurvey(Hypervisor hypervisor)
             return found;
         }
 
-        var cpu = new XElement("cpu", new XElement("arch", "x86_64"), new XElement("model", model));
-        var expanded = _expandedModels.GetValueOrDefault(model) ?? await AskAboutAsync($"{cpu}", "cpu-baseline");
-        return expanded is null ? found : found.WithModel(_expandedModels[model] = expanded);
+        if (!_expandedModels.TryGetValue(model, out var expanded))
+        {
+            var cpu = new XElement("cpu", new XElement("arch", "x86_64"), new XElement("model", model));
+            expanded = _expandedModels[model] = await AskAboutAsync($"{cpu}", "cpu-baseline", "--features");
+        }
+
+        return expanded is null ? found : found.WithModel(expanded);
     }
 
     private async Task<string?> AskAboutAsync(string cpus, string command, params string[] options)
@@ -63,7 +88,7 @@ internal sealed class HardwareSurvey(Hypervisor hypervisor)
         try
         {
             await File.WriteAllTextAsync(file, cpus);
-            return await hypervisor.TryVirshAsync(Patience, [command, file, "--features", .. options]);
+            return await hypervisor.TryVirshAsync(Patience, [command, file, .. options]);
         }
         finally
         {

@@ -16,6 +16,9 @@ internal sealed record HostCapabilities(
     /// <summary>A microcode update can take TSX away, and a guest that has it would no longer start.</summary>
     private static readonly string[] Tsx = ["hle", "rtm"];
 
+    /// <summary>Systems such as RHEL 10 need these, and the nearest model of a desktop's CPU can be an Atom.</summary>
+    private static readonly string[] Level3 = ["avx", "avx2", "bmi1", "bmi2", "f16c", "fma", "abm", "movbe"];
+
     /// <summary>The host's CPU as a model with differences, in libvirt's XML; empty if it does not tell.</summary>
     public string Cpu { get; private init; } = "";
 
@@ -26,6 +29,9 @@ internal sealed record HostCapabilities(
     public IReadOnlyList<string>? AllFeatures { get; private init; }
 
     public string? Uuid { get; private init; }
+
+    /// <summary>All features that libvirt has a name for; null if they are not known.</summary>
+    public IReadOnlyList<string>? KnownFeatures { get; init; }
 
     /// <summary>What the CPU lacks for the guest's model, which QEMU calls unusable; null if not known.</summary>
     private IReadOnlyList<string>? Lacks { get; init; }
@@ -55,18 +61,21 @@ internal sealed record HostCapabilities(
         };
     }
 
-    /// <summary>Turns the output of "hypervisor-cpu-baseline --features" into a value for cpu-model.</summary>
-    public static string ModelIn(string baseline)
+    /// <summary>Turns the output of "hypervisor-cpu-baseline" into a value for cpu-model.</summary>
+    /// <param name="baseline">It has the differences from its model.</param>
+    /// <param name="expanded">With --features, it has all.</param>
+    public static string ModelIn(string baseline, string expanded)
     {
         var cpu = XElement.Parse(baseline);
-        var removed = FeaturesIn([cpu], "disable").Union(FeaturesIn([cpu]).Intersect(Tsx));
-        return cpu.Element("model")!.Value + Without(removed);
+        var removed = FeaturesIn([cpu], "disable").Union(FeaturesIn([XElement.Parse(expanded)]).Intersect(Tsx));
+        var added = FeaturesIn([cpu]).Intersect(Level3).Select(name => $",+{name}");
+        return cpu.Element("model")!.Value + Without(removed.Where(IsOfGuest)) + string.Concat(added);
     }
 
     /// <param name="expanded">The output of "cpu-baseline --features" for the guest's model.</param>
     public HostCapabilities WithModel(string expanded) => AllFeatures is null
         ? this
-        : this with { Lacks = [.. FeaturesIn([XElement.Parse(expanded)]).Except(AllFeatures)] };
+        : this with { Lacks = [.. FeaturesIn([XElement.Parse(expanded)]).Except(AllFeatures).Where(IsOfGuest)] };
 
     /// <summary>Returns what it lacks for a machine; null for nothing.</summary>
     /// <param name="machine">Of a guest.</param>
@@ -78,6 +87,8 @@ internal sealed record HostCapabilities(
         _ when (machine.IsPinned || !isEmulated) && AgainstModel(machine) is { } reason => reason,
         _ when AllFeatures is not null && machine.CpuFeatures.Except(AllFeatures).FirstOrDefault() is { } feature =>
             $"its CPU has no feature {feature}",
+        _ when KnownFeatures is not null && machine.RemovedFeatures.Except(KnownFeatures).ToList() is [var name, ..] =>
+            $"its libvirt knows no CPU feature {name}",
         { HasUefi: true } when !HasUefi => "it has no UEFI firmware (install ovmf)",
         _ => null,
     };
@@ -90,6 +101,9 @@ internal sealed record HostCapabilities(
             $"its CPU has no {string.Join(", ", lacks)}; restart it with next.cpu-model={machine.Cpu}{Without(lacks)}",
         _ => $"its CPU cannot provide {machine.CpuModel}",
     };
+
+    /// <summary>Intel's models list dozens of features for nested guests, which QEMU leaves out by itself.</summary>
+    private static bool IsOfGuest(string feature) => !feature.StartsWith("vmx-", StringComparison.Ordinal);
 
     private static string Without(IEnumerable<string> features) => string.Concat(features.Select(name => $",-{name}"));
 

@@ -71,7 +71,7 @@ internal abstract class Hypervisor(string driver) : IHypervisor
         GuestProcess process, StopBudget budget, Func<bool> hangs, CancellationToken deadline)
     {
         var state = await HasAsync(process, deadline) ? await StateAsync(process, budget.Step, deadline) : null;
-        var hasFailed = state is DomainAgent.Suspended || state?.Split(' ')[0] == "crashed" || StaysPaused(state);
+        var hasFailed = state is DomainAgent.Suspended || state?.Split(' ')[0] == "crashed";
         if (state?.Split(' ')[0] == "pmsuspended")
         {
             await TryVirshAsync(budget.Step, "dompmwakeup", $"{process.Id}");
@@ -79,12 +79,14 @@ internal abstract class Hypervisor(string driver) : IHypervisor
 
         using var pressing = CancellationTokenSource.CreateLinkedTokenSource(deadline);
         var button = Task.CompletedTask;
-        while (!hasFailed && budget.GraceLeft > TimeSpan.Zero && await HasAsync(process, deadline))
+        var isDeaf = false;
+        while (!hasFailed && !isDeaf && budget.GraceLeft > TimeSpan.Zero && await HasAsync(process, deadline))
         {
             // A slow virsh is left to finish: on a busy host, a new one would be no quicker.
             button = button.IsCompleted ? VirshAsync(pressing.Token, "shutdown", $"{process.Id}") : button;
             await WaitForEndAsync(process, budget.GraceLeft < budget.Step ? budget.GraceLeft : budget.Step, deadline);
-            hasFailed = hangs();
+            // A tool may have paused it for a moment.
+            isDeaf = hangs() || (StaysPaused(state) && StaysPaused(await StateAsync(process, budget.Step, deadline)));
         }
 
         await pressing.CancelAsync();

@@ -44,18 +44,8 @@ public static class BackupFiles
     public static async Task<string> HashAsync(string image, CancellationToken ended) => (await Shell.RunAsync(
         ended, "-ec", "dd if=\"$0\" iflag=nocache count=0 status=none; exec sha256sum <\"$0\"", image))[..64];
 
-    /// <summary>Records what a check of an image has found.</summary>
-    public static void Note(string image, bool isIntact)
-    {
-        if (!isIntact)
-        {
-            TryMark(image + Damaged);
-        }
-        else if (File.Exists(image + Damaged))
-        {
-            File.Delete(image + Damaged);
-        }
-    }
+    /// <summary>Records that the hash of an image differs, unless its target is read-only.</summary>
+    public static void MarkDamaged(string image) => TryMark(image + Damaged);
 
     /// <summary>Returns the length of a file, or of the one that it is a link to; -1 if there is none.</summary>
     public static long LengthOf(string image) => File.Exists(image)

@@ -65,7 +65,8 @@ public static partial class GuestHardware
         // Hosts of different vendors have no baseline.
         async Task<string> ChooseCpuAsync()
         {
-            var old = (earlier?.GetValueOrDefault("cpu-model") ?? "").Split(',').Where(part => part is not ['+', ..]);
+            var old = (earlier?.GetValueOrDefault("cpu-model") ?? "").Split(',')
+                .Except(Mitigations.Select(name => $"+{name}"));
             var baselines = hosts.Any(host => host.Cpu.Length == 0)
                 ? []
                 : await DescribeAsync(parameters, [.. hosts.Select(host => host.Cpu)]);

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Microkernel.Model;
 using Microkernel.V1;
 
@@ -71,6 +72,8 @@ internal static class RestoredGuest
             // What follows from its name would be the same as the original's, if that has this name too.
             parameters["instance-id"] = $"{Guid.NewGuid()}";
             parameters["mac-seed"] = $"{Guid.NewGuid()}";
+            // A driver of 0.4.0 ignores the seed.
+            parameters["mac-addresses"] = string.Join(',', recipe.Bridges.Select(_ => NewMacAddress()));
         }
 
         var disks = parameters.GetValueOrDefault("volumes", "").Split(',', StringSplitOptions.RemoveEmptyEntries);
@@ -78,4 +81,8 @@ internal static class RestoredGuest
         parameters["state-volume"] = parameters.ContainsKey("state-volume") ? $"{name}-state" : "";
         return parameters.Where(one => one.Value.Length > 0).ToDictionary();
     }
+
+    /// <summary>Returns a random unicast address of the locally administered range.</summary>
+    private static string NewMacAddress() =>
+        $"02:{string.Join(':', RandomNumberGenerator.GetBytes(5).Select(part => $"{part:x2}"))}";
 }

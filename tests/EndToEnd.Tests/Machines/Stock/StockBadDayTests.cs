@@ -137,6 +137,8 @@ public sealed class StockBadDayTests(KeptCluster kept) : StockTest(kept)
         await MkctlAsync($"set {guest} shutdown-timeout=30m");
         await (await HostOfAsync(guest)).RunAsync($"virsh suspend {guest}");
         await RefusedAsync($"vm reset {guest} --yes", "would stay so");
+        await (await HostOfAsync(guest)).RunAsync(
+            $"virsh resume {guest}; kill -STOP $(cat /run/libvirt/qemu/{guest}.pid)");
         var deletion = MkctlAsync($"vm delete {guest}");
         await WaitForAsync(status => status.Resources.Any(one => one.Name == guest && one.Deleted), "its deletion");
         await MkctlAsync($"vm power-off {guest} --yes");
