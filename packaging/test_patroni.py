@@ -17,7 +17,7 @@ from errand import Errand
 from postgres import describe_copy, rules_in
 from recopy import Recopy
 from repository import Backup
-from restore import backup_for, first_foreign, timeline_at
+from restore import backup_for, foreign_to, rivals_in, timeline_at
 from roles import accepts, verifier_of
 from store import Keys, encode
 
@@ -95,13 +95,16 @@ class RestoreTests(unittest.TestCase):
         self.assertEqual("abandoned", backup_for(35, 2, {1: 200}, self.BACKUPS).label)
         self.assertIsNone(backup_for(10.5, 1, {}, self.BACKUPS))
 
-    def test_timelines_of_a_copy_that_ran_beside_the_database_are_left_out(self):
-        began, none = {2: 1000, 3: 2000, 4: 2500}, float("inf")
-        for expected, signs, own in [
-                (none, {1: 990, 2: 1990, 3: 2490, 4: 9000}, 0), (none, {2: 2030}, 2), (none, {}, 0),
-                (3, {2: 9000, 4: 3000}, 0), (3, {2: 5000, 4: 9000}, 2), (none, {2: 5000, 4: 9000}, 0),
-                (none, {2: 9000, 4: 3000}, 4)]:
-            self.assertEqual(expected, first_foreign(began, signs, own), (signs, own))
+    def test_timeline_is_a_rival_only_if_an_earlier_one_was_served_after_its_beginning(self):
+        began = {2: 1000, 3: 2000, 4: 2500}
+        for expected, signs in [(set(), {1: 990, 2: 2030, 3: 2490, 4: 9000}), (set(), {}), ({3}, {2: 2400, 3: 2300}),
+                                ({3, 4}, {2: 9000})]:
+            self.assertEqual(expected, rivals_in(began, signs), signs)
+
+    def test_other_copy_stays_foreign_however_often_this_one_is_restored(self):
+        ancestors = {8: {1}, 9: {1, 8}, 10: {1, 8, 9}, 11: {1, 8}, 12: {1, 8, 11}}
+        self.assertEqual([{9, 10}] * 3, [foreign_to(own, {9}, ancestors) for own in (8, 11, 12)])
+        self.assertEqual({11, 12}, foreign_to(10, {9, 11}, ancestors))
 
 
 class RestartTests(unittest.TestCase):

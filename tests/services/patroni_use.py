@@ -16,8 +16,9 @@ EXTENSIONS = "/usr/share/postgresql/17/extension"
 class UseTrial(CareTrial):
     steps = ["open_psql", "declare_setting", "warn_of_unlogged_table", "lack_extension", "change_passwords",
              "follow_with_subscriber", "hold_switchover_up", "damage_replica", "revert_after_crash",
-             "hang_in_maintenance", "tighten_rules", "keep_slot_without_alter_system", "back_up", "hang_archiver",
-             "rehearse", "cancel_restore", "restore_to_a_time", "restore_after_failover", "rebuild"]
+             "hang_in_maintenance", "tighten_rules", "keep_slot_without_alter_system", "keep_idle_slots", "back_up",
+             "hang_archiver", "rehearse", "cancel_restore", "restore_to_a_time", "restore_after_failover",
+             "restore_beside_a_copy", "rebuild"]
     planned = [*CareTrial.planned, "declare_setting", "hold_switchover_up", "tighten_rules", "hang_archiver"]
 
     def open_psql(self, *_):
@@ -160,6 +161,24 @@ class UseTrial(CareTrial):
         self.ask(replica, "select pg_drop_replication_slot('numbers')")
         self.cluster.run(f"{self.database.patronictl} edit-config --force -p allow_alter_system=")
 
+    def keep_idle_slots(self, primary, replica):
+        """The replica is copied again, and so has neither the slots nor their WAL."""
+        slots = "select slot_name, restart_lsn from pg_replication_slots where slot_name like 'idle%' order by 1"
+        self.ask(primary, """select pg_create_logical_replication_slot('idle', 'test_decoding');
+            select pg_create_physical_replication_slot('idle_files', true); create table early as select 1 as n""")
+        self.write_wal(primary, 300)
+        copies, before = self.copies_made(replica), self.ask(primary, slots)
+        replica.run(f"{self.database.patronictl} reinit --force patroni {replica}")
+        until("a new copy", lambda: self.copies_made(replica) > copies and self.ask(replica, slots) == before, pause=3)
+        self.settle()
+        until("a preview without losses", lambda: "slot" not in self.preview(replica), pause=3)
+        self.cut(primary)
+        expect(self.ask(replica, slots) == before, self.ask(replica, slots))
+        changes = self.ask(replica, "select data from pg_logical_slot_peek_changes('idle', null, 5000)")
+        expect("public.early: INSERT" in changes, changes[:500])
+        self.ask(replica, "select pg_drop_replication_slot('idle'), pg_drop_replication_slot('idle_files')")
+        self.bring_back(primary)
+
     def damage_replica(self, primary, replica):
         self.ask(primary, "create table cold as select generate_series(1, 10000); vacuum freeze analyze; checkpoint")
         path = f"{self.database.home}/patroni/" + self.ask(primary, "select pg_relation_filepath('cold')")
@@ -289,6 +308,33 @@ class UseTrial(CareTrial):
                 replica.run("runuser -u postgres -- pgbackrest --config=/etc/microkernel/patroni/patroni/pgbackrest.conf"
                             f" --stanza=patroni expire --set={one['label']}")
         self.cluster.run("mkctl postgres restore patroni --yes")
+
+    def restore_beside_a_copy(self, primary, replica):
+        """A copy that pgBackRest has restored writes to the archive. The hosts have a newer PostgreSQL too."""
+        copy = "/var/lib/postgresql/copy"
+        self.await_backup()
+        replica.run(f"""as() {{ runuser -u postgres -- "$@"; }}; cd /
+            backrest="pgbackrest --config=/etc/microkernel/patroni/patroni/pgbackrest.conf --stanza=patroni --pg1-path={copy}"
+            as $backrest restore --target-timeline=current
+            as /usr/lib/postgresql/17/bin/pg_ctl -D {copy} -l {copy}.log start -o "-p 5433 -c hot_standby=off \\
+                -c hba_file={copy}/pg_hba.conf -c synchronous_standby_names= -c archive_command='$backrest archive-push %p'"
+            until {SUBSCRIBER} shop -c 'create table of_copy (); select pg_switch_wal()'; do sleep 1; done
+            as /usr/lib/postgresql/17/bin/pg_ctl -D {copy} stop; rm -r {copy}""")
+        self.await_status("Another copy")
+        self.await_rival(replica)
+        self.switchover(primary, replica)
+        self.await_backup()
+        each(self.hosts, lambda host: host.run("""cd /usr/lib/postgresql; mkdir -p 99/bin; ln -s $PWD/17/bin/* 99/bin
+            ln -sf /bin/false 99/bin/postgres"""))
+        print(self.cluster.run("mkctl postgres restore patroni --yes 2>&1"), flush=True)
+        each(self.hosts, lambda host: host.run("rm -r /usr/lib/postgresql/99"))
+        expect(self.ask(replica, "select to_regclass('of_copy')") == "", "the copy was restored")
+
+    def await_rival(self, host):
+        """A host without data cannot tell the copies apart."""
+        until("the question", lambda: "--timeline" in host.run(f"""! unshare --mount sh -ec '
+            mount -t tmpfs none {self.database.home}
+            python3 -B /usr/share/microkernel/patroni/restore.py patroni 0 check' 2>&1"""), pause=5)
 
     def rebuild(self, primary, _):
         """Its backups are in a new directory, and so begin on a late timeline."""

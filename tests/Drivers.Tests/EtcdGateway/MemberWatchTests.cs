@@ -309,6 +309,7 @@ public sealed class MemberWatchTests
     [InlineData("""{"backup":{"state":"idle","last":0}}""", "primary; no backup yet", "MK-POSTGRES-BACKUP")]
     [InlineData("""{"unarchived":true}""", "primary", "MK-POSTGRES-BACKUP")]
     [InlineData("""{"ignored":["work_mem"]}""", "primary", "MK-PATRONI-MEMBER")]
+    [InlineData("""{"lost_slots":["feed"]}""", "primary", "MK-PATRONI-MEMBER")]
     [InlineData("""{"reordered":["shop"]}""", "primary", "MK-POSTGRES-DATA")]
     public void Primary_ShowsItsBackupsAndWhatItsKeeperFinds(string keeper, string detail, string? code)
     {

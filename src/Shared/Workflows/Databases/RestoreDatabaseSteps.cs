@@ -17,7 +17,10 @@ internal sealed class RestoreDatabaseSteps(Job job, JobCalls calls) : JobSteps
     private string Stamp => $"{Format(job.Started, "yyyyMMdd-HHmmss")}-{job.Id}";
 
     private string[] Target =>
-        job.Spec.RestoreDatabase.To is { } to ? [Format(to, "yyyy-MM-dd HH:mm:ss.ffffff'+00:00'")] : [];
+    [
+        job.Spec.RestoreDatabase.To is { } to ? Format(to, "yyyy-MM-dd HH:mm:ss.ffffff'+00:00'") : "",
+        $"{job.Spec.RestoreDatabase.Timeline}",
+    ];
 
     private string Aside => $"{PatroniSettings.DataDirectoryOf(Name)}.before-{Stamp}";
 

@@ -76,9 +76,20 @@ class Backups:
         Repository(member.settings["scope"]).sign(facts["system"], facts["timeline"])
         return float(SIGN_SECONDS)
 
+    @staticmethod
+    def reserve(member: Member, system: str, timeline: int) -> None:
+        """Keeps the next promotion from taking a number under which another copy has archived its WAL."""
+        keys = member.store.read()
+        reserved = keys.read("timeline")
+        if reserved.get("system") != system or reserved["timeline"] < timeline:
+            member.store.change(member.store.put("timeline", {"system": system, "timeline": timeline}),
+                                unless_changed=["timeline"], since=keys)
+
     def watch(self, member: Member, facts: dict[str, Any]) -> float:
         try:
-            contents = Repository(member.settings["scope"]).read()
+            repository = Repository(member.settings["scope"])
+            contents = repository.read()
+            highest = max(repository.timelines(contents), default=0) if contents else 0
         except (Failure, OSError, subprocess.TimeoutExpired) as failure:
             print(failure)
             self.report = {**self.report, "state": "unreadable"}
@@ -87,9 +98,12 @@ class Backups:
             self.report = {"state": "foreign"}
             return LOOK_SECONDS
         backups, timeline = contents.backups if contents else [], facts["timeline"]
+        if timeline and highest > timeline:
+            self.reserve(member, facts["system"], highest)
+            backups = [one for one in backups if one.timeline <= timeline]
         is_due = bool(timeline) and all(one.timeline != timeline for one in backups)
         states = {"damaged": contents and any(one.timeline == timeline for one in contents.damaged),
-                  "forked": timeline and any(one.timeline > timeline for one in backups),
+                  "forked": timeline and highest > timeline,
                   "idle": timeline and not facts["archives"], "failed": is_due and timeline in self.tried, "ok": True}
         state = next(name for name, holds in states.items() if holds)
         self.report = {"state": state, "last": max((one.ended for one in backups), default=0)}

@@ -79,6 +79,7 @@ def complete(settings, cluster, folder):
     postgres.setdefault("pgpass", f"/run/postgresql/{folder.name}.pgpass")
     postgres["connect_address"] = f"{host}:{cluster['port']}"
     version = str(cluster.get("version", ""))
+    cluster["chooses_programs"] = not postgres.get("bin_dir")
     postgres["bin_dir"] = postgres.get("bin_dir") or programs(Path(postgres["data_dir"]), version)
     postgres["bin_name"] = {key: str(value) for key, value in (postgres.get("bin_name") or {}).items()}
     is_new = not cluster.get("existing_data")

@@ -19,6 +19,7 @@ from damage import BAD_PAGE, Damage
 from decisions import Streak, complete_copies, is_held, is_outdated, may_be_replaced, must_drop_slot
 from member import Member
 from needs import Needs
+from postgres import installed_versions, version_of
 from recopy import Recopy
 from store import Keys
 
@@ -40,9 +41,8 @@ FACTS = f"""select is_replica, (here - '0/0')::bigint as position,
         array(select lower(name) from pg_file_settings) as written,
         current_setting('hot_standby_feedback')::bool as has_feedback,
         current_setting('synchronized_standby_slots', true) as awaited,
-        current_setting('wal_level') = 'logical'
-            and (select count(*) from pg_replication_slots) < current_setting('max_replication_slots')::int
-            as takes_logical_slot,
+        current_setting('wal_level') = 'logical' as decodes,
+        (select count(*) from pg_replication_slots) < current_setting('max_replication_slots')::int as takes_slot,
         system_identifier::text as system, bytes_per_wal_segment as segment_size,
         case when is_replica then 0 else ('x' || left(pg_walfile_name(here), 8))::bit(32)::int end as timeline,
         extract(epoch from pg_postmaster_start_time())::bigint as started,
@@ -65,6 +65,11 @@ FACTS = f"""select is_replica, (here - '0/0')::bigint as position,
         lateral (select case when is_replica then pg_last_wal_replay_lsn() else pg_current_wal_lsn() end) now (here)"""
 
 
+def recent(gone_at, present):
+    return sorted(name for name, when in gone_at.items()
+                  if name not in present and time.monotonic() - when < DROP_REPORT_SECONDS)
+
+
 class Keeper:
     def __init__(self, path):
         self.member = Member(path)
@@ -72,9 +77,9 @@ class Keeper:
         self.facts = None
         self.silence, self.standstill, self.recopy = Streak(), Streak(), Recopy()
         self.needs, self.damage, self.backups, self.copies = Needs(), Damage(), Backups(), slots.Copies()
-        self.patroni_standstill, self.omission = Streak(), Streak()
+        self.patroni_standstill, self.omission, self.mismatch = Streak(), Streak(), Streak()
         self.restart_begun = self.restart_done = self.with_roles = None
-        self.complaints, self.dropped_at = {}, {}
+        self.complaints, self.dropped_at, self.lost_at = {}, {}, {}
 
     @property
     def is_primary(self):
@@ -92,7 +97,7 @@ class Keeper:
         if self.member.path.read_text() != self.member.text:
             self.member = Member(self.member.path)
         self.attempt(self.ask_server)
-        chores = [self.end_hang, self.limit_slots, self.provide_roles, self.examine]
+        chores = [self.end_hang, self.match_programs, self.limit_slots, self.provide_roles, self.examine]
         if self.attempt(self.read_keys):
             chores += [self.end_hang_of_patroni, self.leave_mark, self.restart, self.report, self.keep_slots,
                        self.copy_slots, self.copy_again]
@@ -135,6 +140,17 @@ class Keeper:
             print("PostgreSQL neither serves nor runs, so it is killed.")
             processes.kill(postmaster)
 
+    def match_programs(self):
+        """A host without data takes its latest PostgreSQL. Its next start takes that of the data that it has copied."""
+        member, version = self.member, version_of(self.member.data)
+        has_others = member.settings["microkernel"].get("chooses_programs") and version in installed_versions() \
+            and Path(member.programs).parent.name != version
+        is_down = (member.data / "global/pg_control").exists() and not processes.postmaster_of(member.data)
+        patroni = processes.patroni_of(member.settings["scope"]) if has_others and is_down else None
+        if self.mismatch.add(patroni) >= SILENT_LOOKS and not is_held(member.node, self.keys):
+            print(f"The data is of PostgreSQL {version}, so Patroni ends, and the cluster starts it with that version.")
+            os.kill(patroni, signal.SIGTERM)
+
     def end_hang_of_patroni(self):
         """When its lease ends, the cluster would restart PostgreSQL too, although no replica could take over."""
         node, config = self.member.node, self.keys.read("config")
@@ -168,8 +184,10 @@ class Keeper:
             slots.tune(self.member, self.keys, self.facts, self.users_slots)
 
     def copy_slots(self):
-        if self.facts and self.facts["receiver"] and (
-                self.users_slots or self.primary_report.get("slots") or self.copies.loaded_at):
+        if self.is_primary:
+            self.lost_at.update(dict.fromkeys(self.copies.missing, time.monotonic()))
+            self.copies = slots.Copies()
+        elif self.facts and self.facts["receiver"]:
             self.copies.follow(self.member, self.keys, self.facts, self.users_slots)
 
     def provide_roles(self):
@@ -243,8 +261,7 @@ class Keeper:
             "reordered": self.needs.all("reordered"), "unlogged": self.needs.all("unlogged")[:NAMES_MAX],
             "damage": self.damage.findings(member, facts) or [BAD_PAGE] * (self.backups.report.get("state") == "damaged"),
             "unread": self.needs.unread(), "ignored": self.ignored_parameters(),
-            "dropped_slots": sorted(name for name, when in self.dropped_at.items()
-                                    if name not in own and time.monotonic() - when < DROP_REPORT_SECONDS),
+            "dropped_slots": recent(self.dropped_at, own), "lost_slots": recent(self.lost_at, own),
             "slots": slots.intact(own) if self.is_primary else self.copies.usable(member, facts, own),
             "uncopyable_slots": slots.uncopyable(member, own),
             "costly_slots": sorted(name for name, slot in own.items()

@@ -1,7 +1,9 @@
 """The steps of `mkctl postgres restore` on a host. Each may be repeated, and none deletes the database's data.
 
-usage: python3 restore.py NAME STAMP check|prepare [TIME]     TIME as in 2027-01-03 08:15:00.000000+00:00
-       python3 restore.py NAME STAMP set-aside|install        STAMP is the job's beginning, a dash, and its number
+usage: python3 restore.py NAME STAMP check|prepare [TIME [TIMELINE]]
+       python3 restore.py NAME STAMP set-aside|install
+
+STAMP is the job's beginning, a dash, and its number. TIME is empty, or as in 2027-01-03 08:15:00.000000+00:00.
 """
 import contextlib
 import json
@@ -19,22 +21,25 @@ from pathlib import Path
 
 import processes
 from adoption import move
-from postgres import HOME, VERSIONS, Failure, Server, describe_copy, run, version_of
+from postgres import HOME, VERSIONS, Failure, Server, describe_copy, position_of, run, version_of
 from repository import SILENCE_SECONDS, Backup, Contents, Repository
 
 TARGET_MISSED = "recovery ended before configured recovery target was reached"
 ARCHIVING_SECONDS, JOB_LOOK_SECONDS = 30, 2
 LAST_COMMIT = re.compile(r"last completed transaction was at log time (.*)")
+LAST_RECORD = re.compile(r"redo done at (\S+)")
 
 
-def first_foreign(began: dict[int, int], signs: dict[int, int], own: int) -> float:
-    """The first timeline that a restored copy began while this database still had a primary; infinity if none did.
+def rivals_in(began: dict[int, int], signs: dict[int, int]) -> set[int]:
+    """The timelines that a restored copy began while an earlier one still had a primary."""
+    return {number for number, since in began.items()
+            if any(earlier < number and since + SILENCE_SECONDS < last for earlier, last in signs.items())}
 
-    Without data of one's own, this database is the one that had a primary last.
-    """
-    line = own or max(signs, key=signs.__getitem__, default=0)
-    rivals = (number for number, since in began.items() if number > line and since + SILENCE_SECONDS < signs.get(line, 0))
-    return min(rivals, default=float("inf"))
+
+def foreign_to(own: int, rivals: set[int], ancestors: dict[int, set[int]]) -> set[int]:
+    """The timelines of other copies, with all that have come of them."""
+    others = rivals - {own, *ancestors.get(own, [])}
+    return {number for number, earlier in ancestors.items() if number in others or earlier & others}
 
 
 def timeline_at(moment: float, began: dict[int, int], backups: list[Backup]) -> int:
@@ -51,8 +56,9 @@ def backup_for(moment: float, timeline: int, ancestors: dict[int, int], backups:
 
 
 class Restore:
-    def __init__(self, name: str, stamp: str, target: str = "") -> None:
+    def __init__(self, name: str, stamp: str, target: str = "", line: str = "0") -> None:
         self.name, self.target, self.repository = name, target, Repository(name)
+        self.line, self.replayed = int(line), 0
         self.moment = datetime.fromisoformat(target).timestamp() if target else float("inf")
         self.data: Path = HOME / name
         self.aside: Path = HOME / f"{name}.before-{stamp}"
@@ -68,10 +74,25 @@ class Restore:
 
     def timelines(self, contents: Contents) -> tuple[dict[int, int], list[Backup]]:
         """When each timeline of this database began, and their backups."""
-        began = self.repository.timelines(contents)
-        end = first_foreign(began, self.repository.signs(contents), self.own_timeline(contents))
-        return ({number: since for number, since in began.items() if number < end},
-                [one for one in contents.backups if one.timeline < end])
+        began, signs = self.repository.timelines(contents), self.repository.signs(contents)
+        if self.line not in (0, 1, *began):
+            raise Failure(f"the backups have no timeline {self.line}")
+        foreign, own = set(), self.line or self.own_timeline(contents)
+        if rivals := rivals_in(began, signs):
+            used = ", ".join(f"{number} until {datetime.fromtimestamp(last, UTC):%F %R} UTC"
+                             for number, last in sorted(signs.items())[-6:])
+            if not own:
+                raise Failure(f"two copies have written to these backups, so choose one with --timeline: {used}")
+            ancestors = {number: {*self.repository.ancestors(contents, number)} for number in began}
+            # The present timeline is missing from the archive while its history cannot be written there.
+            history = self.data / f"pg_wal/{own:08X}.history"
+            if own not in ancestors and history.exists():
+                ancestors[own] = {int(number) for number in re.findall(r"^\d+", history.read_text(), re.MULTILINE)}
+            foreign = foreign_to(own, rivals, ancestors)
+            print(f"Two copies have written to these backups. This is that of timeline {own}; to choose another, use "
+                  f"--timeline: {used}.", flush=True)
+        return ({number: since for number, since in began.items() if number not in foreign},
+                [one for one in contents.backups if one.timeline not in foreign])
 
     def choose(self) -> tuple[Contents, Backup, int]:
         contents = self.repository.read()
@@ -122,13 +143,15 @@ class Restore:
         try:
             port = (self.data / "postmaster.pid").read_text().splitlines()[3]
             server = Server(VERSIONS / version_of(self.data) / "bin", port)
-            system, _, segment = server.execute("""set synchronous_commit = local;
-                select system_identifier from pg_control_system(); select txid_current();
-                select pg_walfile_name(pg_switch_wal() - 1)""").split()
+            system = server.execute("select system_identifier from pg_control_system() where not pg_is_in_recovery()")
         except (Failure, OSError, subprocess.TimeoutExpired):
             return True
+        if system.strip() != contents.system:
+            return True
+        _, segment = server.execute("""set synchronous_commit = local; select txid_current();
+            select pg_walfile_name(pg_switch_wal())""", timeout=ARCHIVING_SECONDS).split()
         for _ in range(ARCHIVING_SECONDS):
-            if system != contents.system or not (self.data / f"pg_wal/archive_status/{segment}.ready").exists():
+            if not (self.data / f"pg_wal/archive_status/{segment}.ready").exists():
                 return True
             time.sleep(1)
         return False
@@ -156,17 +179,19 @@ class Restore:
         for number in sorted({*range(timeline + 1, max(began, default=0))} - {*began}):
             run("touch", self.restored / f"pg_wal/{number:08X}.history")
         # If nothing was committed between the target and a failover, the recovery stops only after that failover.
-        later = sorted(self.timelines(contents)[0])
-        while not (reached := self.recover(timeline)):
-            later = [number for number in later if number > timeline]
-            if not later:
+        later, has_target = sorted(self.timelines(contents)[0]), bool(self.target)
+        while not (reached := self.recover(timeline, has_target)):
+            if not any(number > timeline for number in later):
                 raise Failure("the archive has no commit after that time: restore to the newest state instead")
-            timeline = later[0]
+            successors = [number for number in later
+                          if self.repository.ancestors(contents, number).get(timeline, -1) >= self.replayed]
+            # Without one, an earlier restore has left this timeline, whose end is then the state at that time.
+            timeline, has_target = min(successors, default=timeline), bool(successors)
         last = max((name for name in self.repository.segments(contents) if int(name[:8], 16) == timeline), default="")
         if not self.target and reached[8:] < last[8:]:
             raise Failure(f"the archive has a gap at {reached[8:]}, before its last segment {last}: restore to a time")
 
-    def recover(self, timeline: int) -> str | None:
+    def recover(self, timeline: int, has_target: bool) -> str | None:
         """Recovers where no client finds it. Returns the segment reached; None if the WAL ends before the target."""
         programs = VERSIONS / version_of(self.restored) / "bin"
         if not programs.exists():
@@ -180,7 +205,7 @@ class Restore:
                        "hba_file": rules, "ident_file": maps, "archive_mode": "off", "hot_standby": "off",
                        "synchronous_standby_names": "", "max_logical_replication_workers": 0,
                        "logging_collector": "off", "log_destination": "stderr", "lc_messages": "C",
-                       "recovery_target_timeline": timeline}
+                       "recovery_target_timeline": timeline, **({} if has_target else {"recovery_target_time": ""})}
             options = " ".join(f"-c {name}='{value}'" for name, value in private.items())
             pg_ctl, server = [programs / "pg_ctl", "--timeout=86400", "-D", self.restored], Server(programs, 5432, folder)
             with contextlib.suppress(Failure):
@@ -194,8 +219,9 @@ class Restore:
                     return str(reached).strip()
                 time.sleep(0.5)
             lines = log.read_text(errors="replace").splitlines()
-        reason = next((line for line in lines if "FATAL" in line and "the database system is" not in line), "")
-        if TARGET_MISSED not in reason:
+        reason = next((line for line in lines if re.search("FATAL|PANIC", line) and "database system is" not in line), "")
+        self.replayed = max(map(position_of, LAST_RECORD.findall("\n".join(lines))), default=self.replayed)
+        if TARGET_MISSED not in reason or not has_target:
             raise Failure(f"PostgreSQL cannot recover the backup: {reason or ' '.join(lines[-1:])}")
         return None
 

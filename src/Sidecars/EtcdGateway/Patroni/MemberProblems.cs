@@ -57,7 +57,7 @@ internal sealed class MemberProblems(string resource, string node)
             BackupCode, $"The backups of {resource} are of other data, so this is not backed up.",
             $"To return to that data: mkctl postgres restore {resource}"),
         "forked" => new(
-            BackupCode, $"Another copy of {resource} has written to its backups, and a restore would return that copy.",
+            BackupCode, $"Another copy of {resource} has written to its backups.",
             "Stop that copy, and give this database a new directory for its backups."),
         "idle" => new(BackupCode, $"Backups of {resource} begin after its restart.", $"mkctl restart {resource}"),
         _ when keys.FailsToArchive(node) =>
@@ -75,6 +75,9 @@ internal sealed class MemberProblems(string resource, string node)
             MemberVerdict.DiskCode,
             $"The replication slots {Takeover.List(dropped)} of {resource} were dropped to protect its disk.",
             "Their readers have missed changes, and must begin again.")
+        : keys.FindingsOf(node, "lost_slots") is [_, ..] lost ? new(
+            MemberWatch.Code, $"{resource} has lost the replication slots {Takeover.List(lost)} with its last primary.",
+            "Their readers may have missed changes, and must begin again.")
         : keys.FindingsOf(node, "costly_slots") is [_, ..] slots ? new(
             MemberVerdict.DiskCode,
             $"The WAL for the replication slots {Takeover.List(slots)} takes an eighth of the disk of {resource}.",

@@ -63,7 +63,7 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         {
             Detail = DetailOf(keys, verdict),
             // It keeps its score, because after the loss of the primary it is better than none.
-            Obstacle = takeover.Obstacle is { } obstacle ? new(Takeover.Code, obstacle) : null,
+            Obstacle = takeover.Difference is { } difference ? new(Takeover.Code, difference) : null,
             Problem = takeover.ProblemOf(resource) ?? fault ?? problems.WarningOf(keys),
             Caveat = takeover.Losses,
             PendingSettings = keys.PendingSettingsOf(node) ?? "",
@@ -90,7 +90,8 @@ internal sealed class MemberWatch(string resource, string node, TimeProvider tim
         }
 
         var score = keys.Relievers.Contains(node) ? LeaderScore : ReplicaScore;
-        return age >= ReadyDelay ? report with { Score = score } : null;
+        var obstacle = report.Obstacle ?? (takeover.Delay is { } delay ? new(Code, delay) : null);
+        return age >= ReadyDelay ? report with { Score = score, Obstacle = obstacle } : null;
     }
 
     private string DetailOf(PatroniKeys keys, MemberVerdict verdict)

@@ -17,11 +17,11 @@ internal sealed class Takeover(PatroniKeys keys, string replica)
         : OnlyHere("unread") is [_, ..] unread ? $"its PostgreSQL cannot read {List(unread)}"
         : null;
 
-    /// <summary>Why a planned switchover has to wait; null if it need not.</summary>
-    public string? Obstacle => Difference
-        ?? (MissingSlots.Except(keys.FindingsOf(keys.Leader, "uncopyable_slots")).ToArray() is [_, ..] slots
+    /// <summary>What a planned switchover has to wait for; null for nothing.</summary>
+    public string? Delay =>
+        MissingSlots.Except(keys.FindingsOf(keys.Leader, "uncopyable_slots")).ToArray() is [_, ..] slots
             ? $"it has no copy of the replication slots {List(slots)} yet"
-            : null);
+            : null;
 
     /// <summary>What its promotion would lose; empty for nothing.</summary>
     public string Losses

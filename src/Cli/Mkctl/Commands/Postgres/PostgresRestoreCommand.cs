@@ -20,6 +20,12 @@ internal sealed class PostgresRestoreCommand : ClusterCommand
         HelpName = "TIME",
     };
 
+    private readonly Option<uint> _timeline = new("--timeline")
+    {
+        Description = "If two copies have written to the backups, the timeline of the one to restore.",
+        HelpName = "NUMBER",
+    };
+
     private readonly Option<bool> _yes = new("--yes") { Description = "Do not ask." };
 
     /// <summary>Creates the command.</summary>
@@ -28,6 +34,7 @@ internal sealed class PostgresRestoreCommand : ClusterCommand
     {
         Add(_name);
         Add(_to);
+        Add(_timeline);
         Add(_yes);
     }
 
@@ -45,7 +52,7 @@ internal sealed class PostgresRestoreCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        var spec = new JobSpec { RestoreDatabase = new() { Database = name } };
+        var spec = new JobSpec { RestoreDatabase = new() { Database = name, Timeline = session.Value(_timeline) } };
         session.IfGiven(
             _to,
             time => spec.RestoreDatabase.To = new MomentText(session.Terminal.Time).Read("--to", time).ToTimestamp());
