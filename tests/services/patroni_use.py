@@ -168,6 +168,7 @@ class UseTrial(CareTrial):
             select pg_create_physical_replication_slot('idle_files', true); create table early as select 1 as n""")
         self.write_wal(primary, 300)
         copies, before = self.copies_made(replica), self.ask(primary, slots)
+        until("the first copies", lambda: self.ask(replica, slots) == before and "slot" not in self.preview(replica))
         replica.run(f"{self.database.patronictl} reinit --force patroni {replica}")
         until("a new copy", lambda: self.copies_made(replica) > copies and self.ask(replica, slots) == before, pause=3)
         self.settle()
@@ -329,6 +330,7 @@ class UseTrial(CareTrial):
         print(self.cluster.run("mkctl postgres restore patroni --yes 2>&1"), flush=True)
         each(self.hosts, lambda host: host.run("rm -r /usr/lib/postgresql/99"))
         expect(self.ask(replica, "select to_regclass('of_copy')") == "", "the copy was restored")
+        expect("The data is of" in primary.run("journalctl -u '*keeper*'"), "the replica did not try the newer version")
 
     def await_rival(self, host):
         """A host without data cannot tell the copies apart."""

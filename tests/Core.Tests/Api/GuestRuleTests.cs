@@ -1,4 +1,5 @@
 using Microkernel.Api.Admitting;
+using Microkernel.Api.Planning;
 using Microkernel.Core.Tests.Transitions;
 using Microkernel.Kernel.State;
 
@@ -26,7 +27,9 @@ public sealed class GuestRuleTests
     [InlineData("web-disk0", "web-disk1", 0, false)]
     public void Manifest_NeverUndoesARevert_ButAnEditMay(string stored, string wanted, long revision, bool isRefused)
     {
-        Assert.Equal(isRefused, GuestRule.AgainstManifest(Guest(wanted, revision), Guest(stored, 7)) is not null);
+        var refusal = RevertedGuests.AgainstManifest(Guest(wanted, revision), Guest(stored, 7));
+
+        Assert.Equal(isRefused, refusal is not null);
 
         static V1.Object Guest(string volumes, long revision) => new()
         {

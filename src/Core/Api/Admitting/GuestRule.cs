@@ -56,25 +56,6 @@ internal static class GuestRule
                 .Select(one => one.Order.First));
     }
 
-    /// <summary>Returns why a manifest from before a revert must not be applied; null if it is none. Pure.</summary>
-    /// <param name="wanted">It has a revision if it is an edit of the guest as it is now.</param>
-    /// <param name="stored">Null for a new guest.</param>
-    public static string? AgainstManifest(Object wanted, Object? stored)
-    {
-        if (wanted.Metadata?.Revision > 0 || wanted.Resource is null || stored?.Resource?.Agent != Defaults.GuestAgent)
-        {
-            return null;
-        }
-
-        var declared = GuestVolumes.Of(wanted);
-        var present = GuestVolumes.Of(stored);
-        var swaps = declared.Except(present).Join(
-            present.Except(declared), GuestVolumes.OriginalOf, GuestVolumes.OriginalOf,
-            (named, used) => $"it names {named}, but after a revert {stored.Name()} uses {used}. "
-                + "Export its manifest again. To change its disks on purpose, use 'mkctl set'");
-        return swaps.FirstOrDefault();
-    }
-
     private static IEnumerable<string> HostsOf(Object guest, ClusterSnapshot snapshot)
     {
         var volume = GuestVolumes.Of(guest).FirstOrDefault();

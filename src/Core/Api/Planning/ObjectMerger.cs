@@ -1,6 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
-using Microkernel.Api.Admitting;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
 using Microkernel.Model.Validation;
@@ -63,7 +62,7 @@ internal sealed class ObjectMerger(SecretVault vault, TimeProvider time)
         }
 
         RequireNoCutOver(snapshot, next, before);
-        if (GuestRule.AgainstManifest(wanted, before) is { } outdated)
+        if (RevertedGuests.AgainstManifest(wanted, before) is { } outdated)
         {
             throw CallErrors.Precondition($"{next.Title()}: {outdated}");
         }

@@ -63,7 +63,7 @@ def intact(slots: Slots) -> list[str]:
 
 def uncopyable(member: Member, slots: Slots) -> list[str]:
     return sorted(name for name, slot in slots.items()
-                  if slot["database"] and float(version_of(member.data)) < LOGICAL_COPIES_SINCE)
+                  if slot["database"] and float(version_of(member.data) or 0) < LOGICAL_COPIES_SINCE)
 
 
 def set_to(member: Member, name: str, value: str) -> None:
@@ -130,7 +130,9 @@ class Copies:
         if found["is_replica"]:
             return
         self.missing = sorted({*intact(originals)} - {*own})
-        self.loaded_at = {name: when for name, when in self.loaded_at.items() if name in originals}
+        # Only an attempt that has failed makes the next one wait.
+        for name in self.usable(member, facts, own):
+            self.loaded_at.pop(name, None)
         if is_held(member.node, keys) or config.get("ignore_slots") != IGNORED:
             return
         for name in sorted({*own, *originals} - {*(config.get("slots") or {})}):
