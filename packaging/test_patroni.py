@@ -104,7 +104,7 @@ class RestoreTests(unittest.TestCase):
     def test_other_copy_stays_foreign_however_often_this_one_is_restored(self):
         ancestors = {8: {1}, 9: {1, 8}, 10: {1, 8, 9}, 11: {1, 8}, 12: {1, 8, 11}}
         self.assertEqual([{9, 10}] * 3, [foreign_to(own, {9}, ancestors) for own in (8, 11, 12)])
-        self.assertEqual({11, 12}, foreign_to(10, {9, 11}, ancestors))
+        self.assertEqual([{11, 12}] * 2, [foreign_to(10, rivals, ancestors) for rivals in ({9, 11}, {9})])
 
 
 class RestartTests(unittest.TestCase):

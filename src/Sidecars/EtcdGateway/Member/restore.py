@@ -38,8 +38,9 @@ def rivals_in(began: dict[int, int], signs: dict[int, int]) -> set[int]:
 
 def foreign_to(own: int, rivals: set[int], ancestors: dict[int, set[int]]) -> set[int]:
     """The timelines of other copies, with all that have come of them."""
-    others = rivals - {own, *ancestors.get(own, [])}
-    return {number for number, earlier in ancestors.items() if number in others or earlier & others}
+    ours = rivals & {own, *ancestors.get(own, [])}
+    return {number for number, earlier in ancestors.items()
+            if rivals & {number, *earlier} != {fork for fork in ours if fork <= number}}
 
 
 def timeline_at(moment: float, began: dict[int, int], backups: list[Backup]) -> int:
