@@ -16,9 +16,9 @@ EXTENSIONS = "/usr/share/postgresql/17/extension"
 class UseTrial(CareTrial):
     steps = ["open_psql", "declare_setting", "warn_of_unlogged_table", "lack_extension", "change_passwords",
              "follow_with_subscriber", "hold_switchover_up", "damage_replica", "revert_after_crash",
-             "hang_in_maintenance", "tighten_rules", "keep_slot_without_alter_system", "keep_idle_slots", "back_up",
-             "hang_archiver", "rehearse", "cancel_restore", "restore_to_a_time", "restore_after_failover",
-             "restore_beside_a_copy", "rebuild"]
+             "hang_in_maintenance", "tighten_rules", "keep_slot_without_alter_system", "keep_idle_slots", "lose_slot",
+             "back_up", "hang_archiver", "rehearse", "cancel_restore", "restore_to_a_time", "restore_to_a_downtime",
+             "restore_after_failover", "restore_beside_a_copy", "restore_the_other_copy", "rebuild"]
     planned = [*CareTrial.planned, "declare_setting", "hold_switchover_up", "tighten_rules", "hang_archiver"]
 
     def open_psql(self, *_):
@@ -180,6 +180,19 @@ class UseTrial(CareTrial):
         self.ask(replica, "select pg_drop_replication_slot('idle'), pg_drop_replication_slot('idle_files')")
         self.bring_back(primary)
 
+    def lose_slot(self, primary, replica):
+        """The replica cannot store its copy. The report ends when the slot has been created again."""
+        obstacle = f"{self.database.home}/patroni/pg_replslot/unlucky.tmp"
+        replica.run(f"touch {obstacle}")
+        self.ask(primary, "select pg_create_physical_replication_slot('unlucky', true)")
+        until("an attempt to copy it", lambda: "slot unlucky" in replica.run("journalctl -u '*keeper*'"))
+        self.boot_ends[primary].append("power cut")
+        primary.power("off")
+        self.await_status("has lost the replication slots unlucky")
+        replica.run(f"rm {obstacle}")
+        self.ask(replica, "select pg_create_physical_replication_slot('unlucky')")
+        self.bring_back(primary)
+
     def damage_replica(self, primary, replica):
         self.ask(primary, "create table cold as select generate_series(1, 10000); vacuum freeze analyze; checkpoint")
         path = f"{self.database.home}/patroni/" + self.ask(primary, "select pg_relation_filepath('cold')")
@@ -292,6 +305,23 @@ class UseTrial(CareTrial):
         expect(not (self.missing() - self.lost) & kept, "writes from before that time are lost")
         self.lost |= self.missing()
 
+    def restore_to_a_downtime(self, primary, _):
+        """At that time an earlier restore had stopped the database, so its last state before is the right one."""
+        refusal = primary.run("! mkctl postgres restore patroni --timeline 1 --yes 2>&1")
+        expect("only one copy" in " ".join(refusal.split()), refusal)
+        early = self.ask(primary, "select pg_sleep(1); select now(); select pg_sleep(1)")
+        self.ask(primary, "create table late ()")
+        kept = set(self.acknowledged())
+        downtime = primary.run(f"""mkctl postgres restore patroni --to '{early}' --yes >&2 &
+            until pgrep -f '[r]estore.py .* prepare' >/dev/null; do sleep 0.1; done; date --rfc-3339=ns; wait $!""")
+        self.await_backup()
+        expect(self.ask(primary, "select to_regclass('late')") == "", f"it is not as at {early}")
+        primary.run(f"mkctl postgres restore patroni --to '{downtime[:26]}+00' --yes")
+        self.await_backup()
+        expect(self.ask(primary, "select to_regclass('late')") == "late", f"it is not as at {downtime}")
+        expect(not (self.missing() - self.lost) & kept, "writes from before that time are lost")
+        self.lost |= self.missing()
+
     def restore_after_failover(self, primary, replica):
         """The primary has not archived its last segments, and the promotion skips some timelines."""
         primary.run("pkill -STOP -f '^postgres: .*archiver'")
@@ -320,6 +350,8 @@ class UseTrial(CareTrial):
             as /usr/lib/postgresql/17/bin/pg_ctl -D {copy} -l {copy}.log start -o "-p 5433 -c hot_standby=off \\
                 -c hba_file={copy}/pg_hba.conf -c synchronous_standby_names= -c archive_command='$backrest archive-push %p'"
             until {SUBSCRIBER} shop -c 'create table of_copy (); select pg_switch_wal()'; do sleep 1; done
+            {SUBSCRIBER} -c 'select timeline_id from pg_split_walfile_name(pg_walfile_name(pg_current_wal_lsn()))' \\
+                >/srv/shared/timeline-of-copy
             as /usr/lib/postgresql/17/bin/pg_ctl -D {copy} stop; rm -r {copy}""")
         self.await_status("Another copy")
         self.await_rival(replica)
@@ -331,6 +363,13 @@ class UseTrial(CareTrial):
         each(self.hosts, lambda host: host.run("rm -r /usr/lib/postgresql/99"))
         expect(self.ask(replica, "select to_regclass('of_copy')") == "", "the copy was restored")
         expect("The data is of" in primary.run("journalctl -u '*keeper*'"), "the replica did not try the newer version")
+
+    def restore_the_other_copy(self, primary, _):
+        """Follows restore_beside_a_copy."""
+        print(primary.run("mkctl postgres restore patroni --timeline $(cat /srv/shared/timeline-of-copy) --yes 2>&1"))
+        self.await_backup()
+        expect(self.ask(primary, "select to_regclass('of_copy')") == "of_copy", "the copy was not restored")
+        self.lost |= self.missing()
 
     def await_rival(self, host):
         """A host without data cannot tell the copies apart."""

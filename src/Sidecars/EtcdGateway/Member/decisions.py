@@ -78,10 +78,15 @@ def is_outdated(request, keys):
     return not 0 < keys.revision("leader") < keys.revision(request)
 
 
+def segment_number(name: str, size: int) -> int:
+    """Counts from the beginning of the WAL, whatever the timeline."""
+    return int(name[8:16], 16) * ((1 << 32) // size) + int(name[16:], 16)
+
+
 def has_missed_wal(copy, primary):
     """Whether the copy is behind the primary, which no longer has the WAL that comes next."""
     size = primary["segment_size"]
-    segments = {int(name[8:16], 16) * ((1 << 32) // size) + int(name[16:], 16) for name in primary["segments"]}
+    segments = {segment_number(name, size) for name in primary["segments"]}
     return (copy["system"] == primary["system"] and copy["timeline"] <= primary["timeline"]
             and copy["next"] < primary["position"] and copy["next"] // size not in segments)
 

@@ -34,6 +34,11 @@ class Contents:
     damaged: list[Backup]
 
 
+def ancestors_in(history: str) -> dict[int, int]:
+    """The position at which the history of a timeline leaves each earlier one."""
+    return {int(number): position_of(end) for number, end in re.findall(r"^(\d+)\s+(\S+)", history, re.MULTILINE)}
+
+
 def require_shared(directory: Path) -> None:
     if not directory.is_dir():
         raise Failure(f"{directory} is no directory: mount the same storage there on all hosts")
@@ -95,9 +100,7 @@ class Repository:
         return {int(name[:8], 16): file["time"] for name, file in files.items() if name.endswith(".history")}
 
     def ancestors(self, contents: Contents, timeline: int) -> dict[int, int]:
-        """The position at which the history of a timeline leaves each earlier one."""
-        text = self.run("repo-get", f"{contents.archive}/{timeline:08X}.history") if timeline > 1 else ""
-        return {int(number): position_of(end) for number, end in re.findall(r"^(\d+)\s+(\S+)", text, re.MULTILINE)}
+        return ancestors_in(self.run("repo-get", f"{contents.archive}/{timeline:08X}.history")) if timeline > 1 else {}
 
     def sign(self, system: str, timeline: int) -> None:
         """Shows other clusters that a primary archives here. An idle one writes no WAL that would show it."""

@@ -22,7 +22,7 @@ from pathlib import Path
 import processes
 from adoption import move
 from postgres import HOME, VERSIONS, Failure, Server, describe_copy, position_of, run, version_of
-from repository import SILENCE_SECONDS, Backup, Contents, Repository
+from repository import SILENCE_SECONDS, Backup, Contents, Repository, ancestors_in
 
 TARGET_MISSED = "recovery ended before configured recovery target was reached"
 ARCHIVING_SECONDS, JOB_LOOK_SECONDS = 30, 2
@@ -88,10 +88,12 @@ class Restore:
             # The present timeline is missing from the archive while its history cannot be written there.
             history = self.data / f"pg_wal/{own:08X}.history"
             if own not in ancestors and history.exists():
-                ancestors[own] = {int(number) for number in re.findall(r"^\d+", history.read_text(), re.MULTILINE)}
+                ancestors[own] = {*ancestors_in(history.read_text())}
             foreign = foreign_to(own, rivals, ancestors)
             print(f"Two copies have written to these backups. This is that of timeline {own}; to choose another, use "
                   f"--timeline: {used}.", flush=True)
+        elif self.line:
+            raise Failure("only one copy is known to have written to these backups, so choose a time and no timeline")
         return ({number: since for number, since in began.items() if number not in foreign},
                 [one for one in contents.backups if one.timeline not in foreign])
 

@@ -9,7 +9,7 @@ import shutil
 import time
 from typing import Any
 
-from decisions import Disk, complete_copies, is_held, must_drop_users_slot, slot_of
+from decisions import Disk, complete_copies, is_held, must_drop_users_slot, segment_number, slot_of
 from member import Member
 from postgres import Server, position_of, version_of, write_through
 from store import Keys
@@ -171,13 +171,11 @@ class Copies:
 
         The newest comes first, so that the oldest stands for all.
         """
-        def number_of(name: str) -> int:
-            return int(name[8:16], 16) * ((1 << 32) // size) + int(name[16:], 16)
-
         size, wal = int(facts["segment_size"]), member.data / "pg_wal"
         needed = range(position_of(copy["restart_lsn"]) // size, facts["position"] // size)
         names = primary.execute("select name from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'").split()
-        missing = sorted((name for name in names if number_of(name) in needed and not (wal / name).exists()), key=number_of)
+        missing = sorted((name for name in names if segment_number(name, size) in needed and not (wal / name).exists()),
+                         key=lambda name: segment_number(name, size))
         for name in reversed(missing[-SEGMENTS_PER_LOOK:]):
             write_through(wal / "microkernel.new", read_file(primary, f"pg_wal/{name}"))
             (wal / f"archive_status/{name}.done").touch(0o600)
