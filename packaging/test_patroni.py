@@ -19,6 +19,7 @@ from recopy import Recopy
 from repository import Backup
 from restore import backup_for, foreign_to, rivals_in, timeline_at
 from roles import accepts, verifier_of
+from slots import IGNORED, Copies
 from store import Keys, encode
 
 ROOMY, LOW, SCARCE = Disk(1000 * MB, 9000 * MB), Disk(9000 * MB, 1000 * MB), Disk(9900 * MB, 100 * MB)
@@ -212,6 +213,23 @@ class TimelineTests(unittest.TestCase):
             Path(f"{link}.real").symlink_to("/bin/true")
             subprocess.run([link, "-D", folder, "--config-file=postgresql.conf"], check=True)
             self.assertEqual(["00000008", "00000009"], sorted(path.stem for path in wal.iterdir()))
+
+
+class SlotCopyTests(unittest.TestCase):
+    def test_slot_that_was_not_taken_is_loaded_again_at_once_only_into_a_new_copy_of_the_data(self):
+        slot = {"slot_name": "idle", "database": None, "active": False, "restart_lsn": "0/10", "wal_status": "reserved"}
+        member, copies, loads = mock.MagicMock(node="n2"), Copies(), []
+        member.primary().rows.return_value = [{"is_replica": False, "slots": []}]
+        state = keys(config={"ignore_slots": IGNORED}, **{"keepers/n1": {"slots": ["idle"]}})
+        with tempfile.TemporaryDirectory() as folder, mock.patch("slots.of_users", return_value={"idle": slot}), \
+                mock.patch("slots.read_file", return_value=b""), mock.patch("slots.version_of", return_value="17"), \
+                mock.patch("builtins.print"):
+            member.data = Path(folder)
+            (member.data / "pg_replslot").mkdir()
+            for member.copy_id in 1, 1, 2:
+                copies.follow(member, state, {"position": 100, "takes_slot": True, "decodes": False}, {})
+                loads.append(member.patronictl.call_count)
+        self.assertEqual([1, 1, 2], loads)
 
 
 class ErrandTests(unittest.TestCase):

@@ -29,23 +29,17 @@ class Damage:
         self.found: tuple[int, list[str]] = (0, [])
         self.has_sound_primary = False
 
-    @staticmethod
-    def identity_of(member: Member) -> int:
-        """A new copy has another one."""
-        path: Path = member.data / "PG_VERSION"
-        return path.stat().st_mtime_ns if path.exists() else 0
-
     def findings(self, member: Member, facts: dict[str, Any] | None) -> list[str]:
         identity, found = self.found
         has_met_bad_page = facts and not facts["is_replica"] and facts["bad_pages"]
-        return [*(found if identity == self.identity_of(member) else []), *[BAD_PAGE] * bool(has_met_bad_page)]
+        return [*(found if identity == member.copy_id else []), *[BAD_PAGE] * bool(has_met_bad_page)]
 
     def look(self, member: Member, facts: dict[str, Any]) -> None:
-        self.errand.tend((self.identity_of(member), facts["bad_pages"]), lambda: self.verify(member, facts))
+        self.errand.tend((member.copy_id, facts["bad_pages"]), lambda: self.verify(member, facts))
 
     def verify(self, member: Member, facts: dict[str, Any]) -> float:
         """What a concurrent write or DROP has caused is gone at the second reading."""
-        began, identity = time.monotonic(), self.identity_of(member)
+        began, identity = time.monotonic(), member.copy_id
         found = self.read(member, facts)
         if found:
             found &= self.read(member, facts)

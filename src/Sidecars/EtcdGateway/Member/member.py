@@ -23,6 +23,12 @@ class Member:
         self.port = postgres["connect_address"].rpartition(":")[2]
         self.server = Server(self.programs, self.port, **self.accounts["superuser"])
 
+    @property
+    def copy_id(self) -> int:
+        """A new copy of the data has another one."""
+        path = self.data / "PG_VERSION"
+        return path.stat().st_mtime_ns if path.exists() else 0
+
     def patronictl(self, *words):
         return run("patronictl", "-c", self.path, *words, "--force", timeout=300)
 

@@ -95,7 +95,7 @@ def tune(member: Member, keys: Keys, facts: dict[str, Any], slots: Slots) -> Non
 
 class Copies:
     def __init__(self) -> None:
-        self.loaded_at: dict[str, float] = {}
+        self.loaded_at: dict[tuple[int, str], float] = {}
         self.originals: Slots = {}
         self.missing: list[str] = []
 
@@ -132,7 +132,7 @@ class Copies:
         self.missing = sorted({*intact(originals)} - {*own})
         # Only an attempt that has failed makes the next one wait.
         for name in self.usable(member, facts, own):
-            self.loaded_at.pop(name, None)
+            self.loaded_at.pop((member.copy_id, name), None)
         if is_held(member.node, keys) or config.get("ignore_slots") != IGNORED:
             return
         for name in sorted({*own, *originals} - {*(config.get("slots") or {})}):
@@ -183,7 +183,7 @@ class Copies:
         return bool(missing)
 
     def may_load(self, member: Member, keys: Keys, facts: dict[str, Any], original: dict[str, Any]) -> bool:
-        last = self.loaded_at.get(original["slot_name"])
+        last = self.loaded_at.get((member.copy_id, original["slot_name"]))
         is_rested = last is None or time.monotonic() - last > RESTART_PAUSE_SECONDS
         can_decode = (float(version_of(member.data)) >= LOGICAL_COPIES_SINCE and facts["decodes"]
                       and original["confirmed_flush_lsn"])
@@ -195,7 +195,7 @@ class Copies:
         """PostgreSQL reads a slot's folder only when it starts, and then removes those that end in .tmp."""
         name = original["slot_name"]
         print(f"This replica restarts to take a copy of the replication slot {name}.")
-        self.loaded_at[name] = time.monotonic()
+        self.loaded_at[member.copy_id, name] = time.monotonic()
         if original["database"]:
             set_to(member, "hot_standby_feedback", "on")
         folder = member.data / "pg_replslot" / name
