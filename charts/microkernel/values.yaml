@@ -52,6 +52,9 @@ drivers:
   libvirt:
     securityContext: { privileged: true }
     startsProcesses: true
+  restic:
+    securityContext: { privileged: true }
+    startsProcesses: true
   xen:
     securityContext: { privileged: true }
     startsProcesses: true

@@ -21,7 +21,7 @@ internal sealed class GuestFiles(string folder)
     /// <summary>Exists while this host's files of UEFI and the TPM may be newer than the state volume.</summary>
     public string StateMarkOf(string guest) => Path.Combine(folder, $"{guest}.state");
 
-    /// <summary>Where qemu-img says how far a backup is. The cleanup after a stop leaves it alone.</summary>
+    /// <summary>Where qemu-img or restic says how far a backup is. The cleanup after a stop leaves it alone.</summary>
     public string ProgressOf(string guest)
     {
         CreateFolder();

@@ -70,12 +70,19 @@ internal sealed class GuestGrpcService(
     public override Task<ListGuestBackupsResponse> ListGuestBackups(
         ListGuestBackupsRequest request, ServerCallContext context) => AnswerAsync(async () =>
     {
-        var path = request.Directory.StartsWith('/')
-            ? request.Directory
-            : throw new AgentArgumentException("directory", "expected an absolute path");
-        var backups = await BackupTarget.Of(path)
-            .CallAsync(() => Directory.Exists(path) ? BackupFolder.Find(path) : [], context.CancellationToken);
+        var backups = await IBackupStore.FindAsync(request.Directory, context.CancellationToken);
         return new ListGuestBackupsResponse { Backups = { backups } };
+    });
+
+    public override Task FetchGuestFile(
+        FetchGuestFileRequest request, IServerStreamWriter<FetchGuestFileResponse> responseStream,
+        ServerCallContext context) => AnswerAsync(async () =>
+    {
+        await FileFetch.RunAsync(
+            request.Backup, request.Path,
+            data => responseStream.WriteAsync(new() { Data = ByteString.CopyFrom(data.Span) }),
+            context.CancellationToken);
+        return true;
     });
 
     public override Task<OpenScreenResponse> OpenScreen(OpenScreenRequest request, ServerCallContext context) =>

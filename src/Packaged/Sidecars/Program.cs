@@ -19,6 +19,7 @@ internal static class Program
         ["microkernel-driver-md"] = Drivers.Md.Program.Main,
         ["microkernel-driver-multipath"] = Drivers.Multipath.Program.Main,
         ["microkernel-driver-ocf"] = Drivers.Ocf.Program.Main,
+        ["microkernel-driver-restic"] = Drivers.Restic.Program.Main,
         ["microkernel-driver-xen"] = Drivers.Xen.Program.Main,
         ["microkernel-etcd-gateway"] = EtcdGateway.Program.Main,
         ["microkernel-jobs"] = Jobs.Program.Main,

@@ -29,6 +29,8 @@ public static class RecipeBook
                     await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation),
                 { PostgresBackup: { } backup } => await PostgresBackups.ExpandAsync(backup, all, cluster, cancellation),
                 { Container: { } container } => await NewContainer.ExpandAsync(container, all, cluster, cancellation),
+                { Repository: { } repository } =>
+                    NewRepository.Expand(repository, Storage.Of(all, await cluster.GetStatusAsync(cancellation))),
                 { Rollback: { } rollback } => await Rollback.ExpandAsync(rollback, all, cluster, cancellation),
                 _ => ([.. await ObjectsOfAsync(request, all, cluster, cancellation)], []),
             };
@@ -69,7 +71,7 @@ public static class RecipeBook
                 "", null,
                 "a recipe: pool, volume, guest, appliance, postgres, address, service, defined_guest"
                 + ", restored_guest, adopted_guest, grown_volume, added_disk, deleted_guest, container, rollback"
-                + " or postgres_backup"),
+                + ", postgres_backup or repository"),
         };
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));

@@ -31,6 +31,22 @@ public sealed class VmListTests
         Assert.Contains(words, (await cluster.RunAsync(line.Split(' '))).Error, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Fetch_SavesOnlyAWholeFile_AndOverwritesNone()
+    {
+        await using var cluster = await StartAsync();
+        using var folder = new TestFolder();
+        string[] line = ["vm", "fetch", "nas:office/web", "--to", folder.File("saved")];
+
+        var broken = await cluster.RunAsync([.. line, "/broken"]);
+        Assert.Contains("it cannot be read", broken.Error, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(folder.Path));
+        Assert.Equal(ExitCodes.Ok, (await cluster.RunAsync([.. line, "/first"])).ExitCode);
+        Assert.Equal(ExitCodes.Refused, (await cluster.RunAsync([.. line, "/second"])).ExitCode);
+
+        Assert.Equal("nas:office/web /first", File.ReadAllText(folder.File("saved")));
+    }
+
     [Theory]
     [InlineData("1", ExitCodes.Ok, "backed up to /b/1 on b")]
     [InlineData("2", ExitCodes.Failed, "failed on a: the disk is full")]

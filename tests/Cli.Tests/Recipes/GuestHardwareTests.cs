@@ -69,6 +69,18 @@ public sealed class GuestHardwareTests : IClusterReader
     }
 
     [Fact]
+    public async Task Restore_FromARepository_NeedsOnlyOneHostToReachIt()
+    {
+        var recipe = new RestoredGuestRecipe { Backup = "nas:office/web", Pool = "fast", Name = "copy" };
+
+        var answer = await RecipeBook.ExpandAsync(new() { RestoredGuest = recipe }, this, CancellationToken.None);
+
+        var volume = answer.Objects.Single(one => one.Resource?.Agent == "drbd:volume").Resource.Parameters;
+        Assert.Equal(("nas:office/web/1/web-disk0.raw", "vapp2"), (volume["image"], volume["source"]));
+        Assert.DoesNotContain("backup-repository", answer.Objects[0].Resource.Parameters.Keys);
+    }
+
+    [Fact]
     public async Task Copies_UnderTheOriginalsName_EachGetTheirOwnMacAddresses()
     {
         var recipe = new RestoredGuestRecipe { Backup = "/b", Pool = "fast", Name = "web" };
@@ -122,12 +134,28 @@ public sealed class GuestHardwareTests : IClusterReader
 
         public override AsyncUnaryCall<ListGuestBackupsResponse> ListGuestBackupsAsync(
             ListGuestBackupsRequest request, CallOptions options) =>
-            Answer(ListGuestBackupsResponse.Parser.ParseJson("""
+            request.Directory.StartsWith('/') ? Answer(InDirectory()) : Answer(InRepository(request));
+
+        private static ListGuestBackupsResponse InRepository(ListGuestBackupsRequest request)
+        {
+            var backup = new GuestBackup(InDirectory().Backups[0]) { Path = "nas:office/web/1" };
+            backup.Parameters["backup-repository"] = "nas";
+            if (request.Directory != backup.Path)
+            {
+                backup.Parameters.Clear();
+            }
+
+            return request.Node == "vapp1"
+                ? throw new RpcException(Status.DefaultCancelled)
+                : new() { Backups = { backup } };
+        }
+
+        private static ListGuestBackupsResponse InDirectory() => ListGuestBackupsResponse.Parser.ParseJson("""
             { "backups": [{ "path": "/b/1", "guest": "web", "time": "2027-01-01T02:00:00Z", "parameters": {
               "memory": "1G", "volumes": "web-disk0", "machine": "pc-i440fx-2.12", "iso": "/cd.iso", "bridges": "br0",
               "address": "10.1.4.20/24", "instance-id": "first", "backup-directory": "/b",
               "generation-id": "first" } }] }
-            """));
+            """);
 
         private static string[] Own(DescribeGuestHostRequest request, string what) =>
             request.Node == "vapp1" ? [what] : [];

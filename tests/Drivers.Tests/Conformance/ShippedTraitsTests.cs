@@ -6,6 +6,7 @@ using Microkernel.Drivers.Fencing.Agents;
 using Microkernel.Drivers.Iscsi.Targets;
 using Microkernel.Drivers.Libvirt;
 using Microkernel.Drivers.Ocf;
+using Microkernel.Drivers.Restic;
 using Microkernel.Drivers.Xen.Domains;
 using Microkernel.EtcdGateway;
 using Microkernel.Model.Agents;
@@ -22,7 +23,7 @@ public sealed class ShippedTraitsTests
         [
             DrbdCatalogue.Describe("drbd:resource"), PoolCatalogue.Pool, PoolCatalogue.Volume,
             TargetCatalogue.Describe("iscsi:target"), DomainCatalogue.Agent, LibvirtCatalogue.Domain,
-            new() { Name = "etcd:gateway", Traits = GatewayAgent.Traits },
+            ResticCatalogue.Repository, new() { Name = "etcd:gateway", Traits = GatewayAgent.Traits },
         ];
         var declared = own.Select(agent => $"{agent.Name} {agent.Traits}")
             .Concat(OcfAgentTraits.All.Concat(FenceAgentTraits.All).Select(one => $"{one.Key} {one.Value}")).ToList();

@@ -130,7 +130,7 @@ public sealed class BackupImageTests : IDisposable
     private Task CopyAsync(string to, bool compresses = false) =>
         BackupImage.CopyAsync(_folder.File("disk"), to, compresses, _folder.File("progress"), Cancel);
 
-    private async Task DescribeAsync() => new BackupFolder(_folder.Path, "lab", "web").Describe(
+    private async Task DescribeAsync() => BackupFolder.Describe(
         _folder.Path, GuestDefinitionTests.Guest("cpus", "1"), default, Consistency.Crash,
         new Dictionary<string, string> { ["disk.qcow2"] = await BackupFiles.HashAsync(Image, Cancel) });
 

@@ -26,7 +26,7 @@ public sealed class BackupTests : IDisposable
     [InlineData(6, 9, 14)]
     public void Schedule_AfterALateOrManualBackup_KeepsItsTimesOfDay(int hours, int last, int next) => Assert.Equal(
         Midnight.AddHours(next),
-        new BackupSchedule("/b", TimeSpan.FromHours(hours), new(2, 0), 7).NextAfter(Midnight.AddHours(last)));
+        new BackupSchedule("/b", TimeSpan.FromHours(hours), new(2, 0), new(7)).NextAfter(Midnight.AddHours(last)));
 
     [Fact]
     public void Retention_RemovesTheOldest_ButNeitherTheNewOneNorOneThatWasRenamed()
@@ -35,7 +35,7 @@ public sealed class BackupTests : IDisposable
         BackUp(day: 8);
         BackUp(day: 9);
 
-        Folder.Prune(keep: 2, BackUp(day: 2), Now);
+        Folder.Prune(new(Last: 2), BackUp(day: 2), Now);
 
         Assert.Equal([1, 2, 9], Days());
     }
@@ -50,9 +50,21 @@ public sealed class BackupTests : IDisposable
         var manifest = $"{BackUp(day: 3)}/manifest.json";
         File.WriteAllText(manifest, File.ReadAllText(manifest).Replace("annotations", "x", StringComparison.Ordinal));
 
-        Folder.Prune(keep, BackUp(day: 4), Now);
+        Folder.Prune(new(keep), BackUp(day: 4), Now);
 
         Assert.Equal(kept, Days());
+    }
+
+    [Fact]
+    public void Retention_KeepsTheLastGoodBackupOfEachWeek()
+    {
+        // The third and the tenth are Sundays.
+        Array.ForEach([2, 3, 9, 11], day => BackUp(day));
+        File.WriteAllText($"{BackUp(day: 10)}/a.qcow2", "cut");
+
+        Folder.Prune(new(Last: 1, Weeks: 3), BackUp(day: 12), Now);
+
+        Assert.Equal([3, 9, 12], Days());
     }
 
     [Fact]
@@ -63,7 +75,7 @@ public sealed class BackupTests : IDisposable
         File.WriteAllText($"{rotten}/a.qcow2", "an imagE");
         BackUp(day: 3);
 
-        var damage = await new Retention(BackupTarget.Of(_target.Path), Folder, keep: 3)
+        var damage = await new Retention(BackupTarget.Of(_target.Path), Folder, new(Last: 3))
             .ApplyAsync(BackUp(day: 4), Now, TestContext.Current.CancellationToken);
 
         Assert.Equal([1, 3, 4], Days());
@@ -77,7 +89,7 @@ public sealed class BackupTests : IDisposable
     {
         BackupFiles.TryPin(BackUp(day: 1));
 
-        Folder.Prune(keep: 1, BackUp(day: 2), Now.AddDays(daysLater));
+        Folder.Prune(new(Last: 1), BackUp(day: 2), Now.AddDays(daysLater));
 
         Assert.Equal(kept, Days());
     }
@@ -99,7 +111,7 @@ public sealed class BackupTests : IDisposable
         BackUp(day: 1);
 
         new BackupFolder(_target.Path, "lab", "web", series: "restored")
-            .Prune(keep: 1, BackUp(day: 2), Now);
+            .Prune(new(Last: 1), BackUp(day: 2), Now);
 
         Assert.Equal(2, BackupFolder.Find(_target.Path).Count);
     }
@@ -111,7 +123,7 @@ public sealed class BackupTests : IDisposable
         var damaged = BackUp(day: 2);
         File.WriteAllText($"{damaged}/manifest.json", "");
 
-        Assert.Throws<IOException>(() => Folder.Prune(keep: 1, damaged, Now));
+        Assert.Throws<IOException>(() => Folder.Prune(new(Last: 1), damaged, Now));
 
         Assert.True(Directory.Exists(good));
     }
@@ -120,7 +132,7 @@ public sealed class BackupTests : IDisposable
     public void Backup_ThatWasInterrupted_IsNeverListedAndMakesRoomForTheNext()
     {
         var partial = Folder.Begin(Midnight);
-        Folder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, Consistency.Frozen, Hashes);
+        BackupFolder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, Consistency.Frozen, Hashes);
         Assert.Empty(BackupFolder.Find(_target.Path));
 
         BackUp(day: 2);
@@ -140,7 +152,7 @@ public sealed class BackupTests : IDisposable
         var time = Midnight.AddDays(day - 1);
         var partial = Folder.Begin(time);
         File.WriteAllText($"{partial}/a.qcow2", "an image");
-        Folder.Describe(
+        BackupFolder.Describe(
             partial, GuestDefinitionTests.Guest("user-data", "password: secret"), time, Consistency.Frozen, Hashes);
         return Folder.Complete(partial, time);
     }

@@ -4,6 +4,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Restic.Tests;
 using Microkernel.V1;
 
 namespace Microkernel.Drivers.Libvirt.Tests;
@@ -108,6 +109,17 @@ public sealed class LibvirtHost : IAsyncLifetime
         Assert.True(started.Outcome == Outcome.Ok, started.Reason);
         await BootedAsync(name, times: 1);
         return guest;
+    }
+
+    /// <summary>Gives the host the repository nas, in the directory "target", unless that exists.</summary>
+    public async Task CreateRepositoryAsync()
+    {
+        SkipUnlessPossible();
+        if (!Directory.Exists(PathOf("target")))
+        {
+            await new TestRepository(_folder.Path).CreateAsync(PathOf("target"));
+            await RunAsync("mkdir -p /run/microkernel; ln -sf $PWD/repositories /run/microkernel");
+        }
     }
 
     public Task BootedAsync(string name, int times) => Eventually.TrueAsync(

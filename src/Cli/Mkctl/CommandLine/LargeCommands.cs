@@ -70,6 +70,7 @@ internal static class LargeCommands
         Group("vm").Add(new VmAdoptCommand(environment));
         Group("vm").Add(new VmBackupCommand(environment));
         Group("vm").Add(new VmBackupsCommand(environment));
+        Group("vm").Add(new VmFetchCommand(environment));
         Group("vm").Add(new VmRestoreCommand(environment));
         Group("vm").Add(new VmRevertCommand(environment));
 

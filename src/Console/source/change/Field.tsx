@@ -71,6 +71,7 @@ export function TextField({
   onChange,
   placeholder,
   isLong,
+  isSecret,
   suggestions,
   ...labelled
 }: Labelled & {
@@ -78,12 +79,13 @@ export function TextField({
   onChange: (value: string) => void;
   placeholder?: string;
   isLong?: boolean;
+  isSecret?: boolean;
   suggestions?: readonly string[];
 }) {
   const list = suggestions && `${labelled.path}-known`;
   return (
     <Field {...labelled}>
-      <TextInput {...useControl(labelled.path)} value={value} placeholder={placeholder} isLong={isLong} list={list} onChange={onChange} />
+      <TextInput {...useControl(labelled.path)} {...{ value, placeholder, isLong, isSecret, list, onChange }} />
       {suggestions && (
         <datalist id={list}>
           {suggestions.map((one) => (

@@ -3,11 +3,9 @@ import { Maintenance } from "../../generated/etcdserverpb/rpc_pb.js";
 import { patient, store, storeMaintenance } from "../api/clients";
 import { head } from "../api/status";
 import type { Action } from "../components/question";
+import { save } from "../components/save";
 
 const checksumBytes = 32;
-
-/** The browser needs the file until it has saved it. */
-const keptMs = 600_000;
 
 export function downloadBackup(): Action {
   const { quorate, cluster, node } = head.value!;
@@ -26,9 +24,7 @@ export function downloadBackup(): Action {
       if (quorate) await store.range({ key: new TextEncoder().encode("/"), countOnly: true });
       const { file, revision } = await readBackup();
       const name = `${cluster}-${new Date().toISOString().slice(0, 10)}-${revision}.mkb`;
-      const href = URL.createObjectURL(file);
-      Object.assign(document.createElement("a"), { href, download: name }).click();
-      setTimeout(() => URL.revokeObjectURL(href), keptMs);
+      save(file, name);
       return `${name}: ${file.size.toLocaleString()} bytes, checked.`;
     },
   };

@@ -4,6 +4,7 @@ import { specOf } from "../api/objects";
 import { isChangeable, resources } from "../api/status";
 import type { Action } from "../components/question";
 import { legsOf } from "../storage/kinds";
+import { backupsOf } from "../storage/places";
 import { halvesOf } from "../storage/pools";
 import { choices } from "../wizard/recipe";
 import { jobAction } from "./actions";
@@ -107,8 +108,8 @@ export const revertGuest = (guest: string): Action =>
         {
           name: "backup",
           label: "Backup",
-          help: "The path of a backup on one of its hosts, or of their directory for the newest.",
-          initial: specOf("resource", guest)?.parameters["backup-directory"],
+          help: "The path of a backup. Without a time at its end, the newest one.",
+          initial: backupsOf(guest),
           required: true,
         },
       ],

@@ -3,7 +3,7 @@
 /** The drivers and sidecars that come with the package "microkernel". */
 const included = ["drill", "fencing", "heartbeat", "jobs", "journal", "notify", "ocf", "signin"];
 
-const separate = ["arbiter", "bonding", "dlm", "drbd", "iscsi", "libvirt", "md", "multipath", "xen"];
+const separate = ["arbiter", "bonding", "dlm", "drbd", "iscsi", "libvirt", "md", "multipath", "restic", "xen"];
 
 /** Returns undefined for a driver that is not Microkernel's. */
 function packageOf(driver: string): string | undefined {

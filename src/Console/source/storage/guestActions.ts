@@ -3,8 +3,10 @@ import { type Guest, GuestService } from "../../generated/microkernel/v1/guest_p
 import { guests, patient } from "../api/clients";
 import { specOf } from "../api/objects";
 import type { Action } from "../components/question";
+import { save } from "../components/save";
 import { changing } from "../configuration/actions";
 import { revertGuest } from "../jobs/storageJobs";
+import { backupsOf, targetOf } from "./places";
 
 const danger = "It loses what it has not written to its disks.";
 
@@ -29,14 +31,22 @@ const reset = ({ name, node, domain }: Guest): Action => ({
 });
 
 function backUp({ name, domain }: Guest): Action {
-  const usual = specOf("resource", name)?.parameters["backup-directory"];
+  const usual = targetOf(name);
   return {
     label: "Back up",
     needs: GuestService.method.startGuestBackup,
     question: {
       title: `Back up ${name} now?`,
       text: ["The backup continues when you close this page."],
-      inputs: [{ name: "directory", label: "Directory", help: "An existing directory on its host.", placeholder: usual, required: !usual }],
+      inputs: [
+        {
+          name: "directory",
+          label: "Target",
+          help: "An existing directory on its host, or a repository as in nas:.",
+          placeholder: usual,
+          required: !usual,
+        },
+      ],
     },
     run: async (_, { values: { directory } }) => {
       const { node, state } = (await guests.startGuestBackup({ guest: domain, directory }, patient)).backup!;
@@ -45,6 +55,26 @@ function backUp({ name, domain }: Guest): Action {
     },
   };
 }
+
+const fetchFile = ({ name, node }: Guest): Action => ({
+  label: "Fetch a file",
+  needs: GuestService.method.fetchGuestFile,
+  question: {
+    title: `Fetch a file from a backup of ${name}?`,
+    text: ["Opening the backup can take a minute."],
+    inputs: [
+      { name: "backup", label: "Backup", help: "Without a time at its end, the newest one.", initial: backupsOf(name), required: true },
+      { name: "path", label: "File", help: "Its path in the guest.", placeholder: "/etc/fstab", required: true },
+    ],
+  },
+  run: async (_, { values: { backup, path = "" } }) => {
+    const parts: BlobPart[] = [];
+    for await (const { data } of guests.fetchGuestFile({ node, backup, path }, patient)) parts.push(data.slice());
+    const file = new Blob(parts, { type: "application/octet-stream" });
+    save(file, path.split(/[/\\]/).at(-1)!);
+    return `${path}: ${file.size.toLocaleString()} bytes.`;
+  },
+});
 
 export const staysOff = (name: string) => specOf("resource", name)?.parameters["on-shutdown"] === "stay-off";
 
@@ -69,6 +99,7 @@ function afterShutdown(name: string): Action {
 export const guestOffers = (guest: Guest): Action[] => [
   ...(guest.node ? [powerOff(guest), reset(guest)] : []),
   backUp(guest),
+  fetchFile(guest),
   revertGuest(guest.name),
   afterShutdown(guest.name),
 ];

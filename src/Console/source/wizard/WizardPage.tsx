@@ -138,7 +138,7 @@ function isAt({ about, path }: FieldProblem, { name, also, fills }: Field, value
 }
 
 function WizardField({
-  field: { name, label, help, placeholder, options, optional, agents, isLong },
+  field: { name, label, help, placeholder, options, optional, agents, isLong, isSecret },
   value,
   known,
   onChange,
@@ -156,6 +156,7 @@ function WizardField({
       {...shared}
       placeholder={placeholder ?? (optional ? "none" : undefined)}
       isLong={isLong}
+      isSecret={isSecret}
       onChange={onChange}
       suggestions={agents && known.filter((one) => agents.some((begin) => one.startsWith(begin)))}
     />

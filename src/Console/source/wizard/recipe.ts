@@ -22,6 +22,8 @@ export interface Field {
   when?: (values: Values) => boolean;
   /** Whether it has several lines. */
   isLong?: boolean;
+  /** Whether it is hidden while it is typed. */
+  isSecret?: boolean;
   /** Whether it may stay empty. */
   optional?: boolean;
   /** Another path whose mistakes belong here. */

@@ -4,6 +4,7 @@ import { appliance } from "./appliance";
 import { guest } from "./guest";
 import { postgres, postgresBackup } from "./postgres";
 import { addressField, nameField, type Recipe } from "./recipe";
+import { repository } from "./repository";
 import { vm } from "./vm";
 import { pool, share, volume } from "./volumes";
 
@@ -59,6 +60,7 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   volume,
   vm,
   adopted,
+  repository,
   guest,
   share,
   appliance,

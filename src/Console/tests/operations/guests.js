@@ -1,5 +1,6 @@
 // The cluster decides what belongs to a guest, and which host backs it up.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { go, picture } from "../browser.js";
 import { confirm, dialogOf, press, pressAt, submitOf } from "../dialogs.js";
@@ -33,7 +34,7 @@ test("a backup is refused, begun and followed to its end", () => {
     await press(page.getByRole("row", { name: /^web / }), "Back up");
     await submitOf(page).click();
     await dialogOf(page).getByText("Backing up web failed on vapp2: it is full").waitFor();
-    await confirm(page, { Directory: "/mnt" });
+    await confirm(page, { Target: "/mnt" });
     const { guest, directory } = world.asked.StartGuestBackup.at(-1);
     assert.deepEqual([guest, directory], ["shop", "/mnt"]);
     for (const [state, words] of [
@@ -64,5 +65,36 @@ test("an existing guest is adopted by its recipe", () => {
       [recipe.case, recipe.value.definition, recipe.value.pool, recipe.value.source],
       ["adoptedGuest", definition, "fast", "vapp2"],
     );
+  });
+});
+
+test("a repository is declared by its recipe, with hidden secrets", () => {
+  const world = workshop({ expand: () => ({ objects: [object("nas", "resource", { agent: "restic:repository" }, { revision: -1n })] }) });
+  for (const { drivers } of world.status.nodes) drivers.push({ name: "restic" });
+  return visit(world, async (page) => {
+    await go(page, "#/add/repository");
+    const form = { Name: "nas", Location: "s3:nas/guests", Password: "open sesame", "Access key": "id", "Secret key": "key" };
+    for (const [label, value] of Object.entries(form)) await page.getByLabel(label, { exact: true }).fill(value);
+    assert.equal(await page.getByLabel("Password", { exact: true }).getAttribute("type"), "password");
+    await page.getByText("Resource/nas is new").waitFor();
+    await picture(page, "wizard-repository");
+    await page.getByRole("button", { name: "Create nas" }).click();
+    await page.getByRole("heading", { name: "nas is created" }).waitFor();
+    const { name, location, password, accessKeyId, secretAccessKey } = world.asked.Expand.at(-1).recipe.value;
+    assert.deepEqual([name, location, password, accessKeyId, secretAccessKey], Object.values(form));
+  });
+});
+
+test("a file is downloaded from the guest's newest backup", () => {
+  const pieces = ["first ", "second"].map((text) => ({ data: new TextEncoder().encode(text) }));
+  const world = workshop({ answers: { FetchGuestFile: () => pieces } });
+  return visit(world, async (page) => {
+    await go(page, "#/storage");
+    await press(page.getByRole("row", { name: /^web / }), "Fetch a file");
+    const saved = page.waitForEvent("download");
+    await confirm(page, { File: "/etc/fstab" });
+    assert.equal((await saved).suggestedFilename(), "fstab");
+    assert.equal(readFileSync(await (await saved).path(), "utf8"), "first second");
+    assert.match(world.asked.FetchGuestFile.at(-1).backup, /^\/backup\/\w+\/\w+$/);
   });
 });

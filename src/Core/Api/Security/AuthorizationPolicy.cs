@@ -43,6 +43,7 @@ internal static class AuthorizationPolicy
         new("/microkernel.v1.GuestService/DescribeGuestHost", Administer | Nodes),
         new("/microkernel.v1.GuestService/StartGuestBackup", Administer | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/ListGuestBackups", Administer | Nodes),
+        new("/microkernel.v1.GuestService/FetchGuestFile", Administer | Nodes),
         new("/microkernel.v1.GuestService/OpenScreen", Administer | Nodes, Changes: true),
         new("/microkernel.v1.GuestService/ReadScreen", Administer | Nodes),
         new("/microkernel.v1.GuestService/WriteScreen", Administer | Nodes),

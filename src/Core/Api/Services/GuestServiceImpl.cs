@@ -1,3 +1,4 @@
+using Google.Protobuf;
 using Grpc.Core;
 using Microkernel.Api.Calls;
 using Microkernel.Api.StatusReporting;
@@ -43,13 +44,32 @@ internal sealed class GuestServiceImpl(GuestDrivers drivers, StatusBuilder statu
         WriteScreenRequest request, ServerCallContext context) =>
         await drivers.On(request.Node).WriteScreenAsync(request, cancellationToken: context.CancellationToken);
 
-    public override async Task ReadScreen(
-        ReadScreenRequest request, IServerStreamWriter<ReadScreenResponse> responseStream, ServerCallContext context)
+    public override Task ReadScreen(
+        ReadScreenRequest request, IServerStreamWriter<ReadScreenResponse> responseStream, ServerCallContext context) =>
+        RelayAsync(
+            drivers.On(request.Node).ReadScreen(request, cancellationToken: context.CancellationToken), responseStream,
+            context.CancellationToken);
+
+    public override Task FetchGuestFile(
+        FetchGuestFileRequest request, IServerStreamWriter<FetchGuestFileResponse> responseStream,
+        ServerCallContext context)
     {
-        using var call = drivers.On(request.Node).ReadScreen(request, cancellationToken: context.CancellationToken);
-        while (await call.ResponseStream.MoveNext(context.CancellationToken))
+        var driver = request.Node.Length > 0 ? drivers.On(request.Node) : drivers.Nearest(tracker.Current);
+        return RelayAsync(
+            driver.FetchGuestFile(request, cancellationToken: context.CancellationToken), responseStream,
+            context.CancellationToken);
+    }
+
+    private static async Task RelayAsync<T>(
+        AsyncServerStreamingCall<T> call, IServerStreamWriter<T> answers, CancellationToken cancellation)
+        where T : class, IMessage
+    {
+        using (call)
         {
-            await responseStream.SendAsync(call.ResponseStream.Current, context.CancellationToken);
+            while (await call.ResponseStream.MoveNext(cancellation))
+            {
+                await answers.SendAsync(call.ResponseStream.Current, cancellation);
+            }
         }
     }
 }

@@ -254,10 +254,14 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
         switch (order.Meta.GetValueOrDefault("command"))
         {
             case "admin-measure":
-                var image = await DiskImage.ReadAsync(PathOf("image"), deadline);
-                if (order.Meta.ContainsKey("boots"))
+                var image = await IImage.ReadAsync(
+                    order.Meta.GetValueOrDefault("image") is { } place && RepositoryPath.IsPlace(place)
+                        ? place
+                        : PathOf("image"),
+                    deadline);
+                if (order.Meta.ContainsKey("boots") && image is DiskImage file)
                 {
-                    await image.RequireBootSectorAsync(deadline);
+                    await file.RequireBootSectorAsync(deadline);
                 }
 
                 return CommandAnswer.Of(ResourceState.Started, "size-mib", $"{image.SizeMiB}");

@@ -45,7 +45,7 @@ internal static class PoolCatalogue
             Required(Text("pool", "Name of the drbd:pool resource.")),
             Required(Text("size", "Its size, such as 20G. It grows while in use, and never shrinks.")),
             Select("file-system", "Created on a new volume, and grown with it.", "none", "ext4"),
-            Text("image", "Path of a raw, qcow2, VMDK or VHDX image on the source node, to fill a new volume."),
+            Text("image", "Fills a new volume: a raw, qcow2, VMDK or VHDX file on the source, or a backup's image."),
             Text("source", "The node that fills a new volume. Default: the pool's first node by name."),
             new Parameter
             {

@@ -7,12 +7,14 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 /// <param name="Path">Where it is.</param>
 /// <param name="Format">In the words of qemu-img(1).</param>
 /// <param name="SizeMiB">Of the disk that it holds, rounded up.</param>
-internal sealed record DiskImage(string Path, string Format, long SizeMiB)
+internal sealed record DiskImage(string Path, string Format, long SizeMiB) : IImage
 {
     private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", TimeSpan.FromDays(1))
     {
         EndsWithDriver = true,
     };
+
+    public long DataMiB => new FileInfo(Path).Length >> 20;
 
     /// <summary>Checks an image. A backup that it belongs to is pinned first.</summary>
     public static async Task<DiskImage> ReadAsync(string path, CancellationToken deadline)

@@ -6,7 +6,7 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 
 /// <summary>Writes zeros, and then a file system or an image, to a new volume that is primary here.</summary>
 /// <remarks>DRBD has each host erase its own copy, so only the content crosses the network.</remarks>
-internal sealed class FirstContent(VolumeSpec volume, DiskImage? image, long sizeMiB)
+internal sealed class FirstContent(VolumeSpec volume, IImage? image, long sizeMiB)
 {
     private static readonly HostTool Mke2fs = new("mke2fs", "e2fsprogs", DrbdParts.ToolTimeout);
 
@@ -15,7 +15,7 @@ internal sealed class FirstContent(VolumeSpec volume, DiskImage? image, long siz
     /// <exception cref="ResourceActionException">The image cannot be used.</exception>
     public static async Task<FirstContent> PrepareAsync(VolumeSpec volume, long sizeMiB, CancellationToken ended)
     {
-        var image = volume.Image is null ? null : await DiskImage.ReadAsync(volume.Image, ended);
+        var image = volume.Image is null ? null : await IImage.ReadAsync(volume.Image, ended);
         await (image?.RequireHashAsync(ended) ?? Task.CompletedTask);
         return image?.SizeMiB > sizeMiB
             ? throw new ResourceActionException($"{image.Path} needs {image.SizeMiB} MiB, and it has {sizeMiB} MiB")
@@ -39,9 +39,9 @@ internal sealed class FirstContent(VolumeSpec volume, DiskImage? image, long siz
         }
     }
 
-    private static async Task CopyAsync(DiskImage from, string device, Action<string> progress, CancellationToken ended)
+    private static async Task CopyAsync(IImage from, string device, Action<string> progress, CancellationToken ended)
     {
-        var (beforeMiB, fileMiB) = (WrittenMiB(device), 1 + (new FileInfo(from.Path).Length >> 20));
+        var (beforeMiB, fileMiB) = (WrittenMiB(device), 1 + from.DataMiB);
         var copy = from.CopyToZeroedAsync(device, ended);
         do
         {

@@ -46,7 +46,7 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
         };
         return spec switch
         {
-            { Image: not (null or ['/', ..]) } => throw reader.Wrong("image", "an absolute path"),
+            { Image: { } image } when !RepositoryPath.IsPlace(image) => throw reader.Wrong("image", "an absolute path"),
             { Image: not null, HasFileSystem: true } => throw reader.Wrong("file-system", "none with an image"),
             _ => spec,
         };

@@ -16,6 +16,7 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
     private static readonly HostTool Fallocate = new("fallocate", "util-linux", Patience);
     private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", Patience) { EndsWithDriver = true };
+    private static readonly HostTool NbdCopy = new("nbdcopy", "libnbd-bin", Patience);
     private static readonly HostTool Shell = new("sh", "dash", TimeSpan.FromDays(30));
 
     private readonly long[] _allocated = new long[guest.Disks.Count];
@@ -37,6 +38,10 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
     public string AddressOf(string volume) => volume == guest.StateVolume
         ? StateCopy
         : $"nbd+unix:///{DomainXml.TargetOf(guest.Disks.ToList().IndexOf(volume))}?socket={Socket}";
+
+    public string[] ReaderOf(string volume) => volume == guest.StateVolume ? ["cat", StateCopy]
+        : NbdCopy.Problem is { } missing ? throw new ResourceActionException(missing)
+        : [NbdCopy.Name, AddressOf(volume), "-"];
 
     public async Task<Consistency> BeginAsync(CancellationToken ended)
     {

@@ -1,8 +1,7 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Google.Protobuf.WellKnownTypes;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.V1;
@@ -12,7 +11,7 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 /// <summary>The backups of one guest: a directory for each, named by its time. Any call can hang.</summary>
 internal sealed class BackupFolder(string directory, string cluster, string guest, string? series = null)
 {
-    private const string Manifest = BackupFiles.Manifest, Partial = ".partial", TimeForm = "yyyyMMdd'T'HHmmss'Z'";
+    private const string Manifest = BackupFiles.Manifest, Partial = ".partial";
     private const int DirectoriesMax = 100_000;
 
     private readonly string _path = Path.Combine(directory, cluster, guest);
@@ -46,21 +45,11 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
         return Directory.CreateDirectory(PathOf(time) + Partial).FullName;
     }
 
-    /// <summary>Adds the manifest to images that were read back. It spells out what the cluster's name gives.</summary>
-    public void Describe(
+    /// <summary>Adds the manifest to images that were read back.</summary>
+    public static void Describe(
         string partial, GuestSpec spec, DateTimeOffset time, Consistency consistency,
         IReadOnlyDictionary<string, string> hashes)
     {
-        var given = spec.Parameters;
-        var parameters = given.Values.Where(one => one.Key != "user-data" && !given.IsSecret(one.Key)).ToDictionary();
-        parameters["instance-id"] = spec.InstanceId;
-        parameters["mac-addresses"] = string.Join(',', spec.Bridges.Select((_, card) => spec.MacAddressOf(card)));
-        var labels = new JsonObject
-        {
-            ["backup-time"] = NameOf(time),
-            ["backup-frozen"] = consistency == Consistency.Frozen ? "true" : "false",
-            ["backup-stopped"] = consistency == Consistency.Stopped ? "true" : "false",
-        };
         var images = new JsonObject();
         foreach (var (image, hash) in hashes)
         {
@@ -68,21 +57,11 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
             images[BackupFiles.HashPrefix + image] = hash;
         }
 
-        var manifest = new JsonObject
-        {
-            ["kind"] = "Resource",
-            ["metadata"] = new JsonObject { ["name"] = guest, ["labels"] = labels, ["annotations"] = images },
-            ["spec"] = new JsonObject
-            {
-                ["agent"] = LibvirtCatalogue.Domain.Name,
-                ["parameters"] = new JsonObject(parameters.Where(one => one.Value.Length > 0)
-                    .Select(one => KeyValuePair.Create(one.Key, (JsonNode?)one.Value))),
-            },
-        };
+        var manifest = BackupManifest.Write(spec, time, consistency, images);
         // NFS would otherwise report a failed write when the file is closed, where .NET ignores it.
         using var file = File.OpenHandle(
             Path.Combine(partial, Manifest), FileMode.Create, FileAccess.Write, options: FileOptions.WriteThrough);
-        RandomAccess.Write(file, Encoding.UTF8.GetBytes($"{manifest}\n"), fileOffset: 0);
+        RandomAccess.Write(file, Encoding.UTF8.GetBytes(manifest), fileOffset: 0);
     }
 
     public string Complete(string partial, DateTimeOffset time)
@@ -91,21 +70,24 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
         return PathOf(time);
     }
 
-    /// <summary>Returns the oldest verified backup that <see cref="Prune"/> would leave, besides the new one.</summary>
-    public string? OldestKept(int keep, string newest) =>
-        Ranked(newest).TakeLast(keep - 1).FirstOrDefault(backup => backup.Verified)?.Path;
+    /// <summary>Returns the oldest verified backup that would stay, and the oldest one among the last ones.</summary>
+    public List<string> OldestKept(KeepPolicy keep, string newest)
+    {
+        var others = Ranked(newest).ToList();
+        IEnumerable<GuestBackup>[] groups = [others.Except(Expired(keep, newest)), others.TakeLast(keep.Last - 1)];
+        return [.. groups.SelectMany(kept => kept.Where(one => one.Verified).Take(1)).Select(one => one.Path)];
+    }
 
     /// <summary>Removes the oldest backups, but never the one that was just made, whatever the clocks say.</summary>
     /// <remarks>Those that are not verified stay only in the places that verified ones leave free.</remarks>
-    public void Prune(int keep, string newest, DateTimeOffset now)
+    public void Prune(KeepPolicy keep, string newest, DateTimeOffset now)
     {
         if (Read(newest) is not { Verified: true })
         {
             throw new IOException($"the target has not stored {newest}/{Manifest} correctly");
         }
 
-        var expired = Ranked(newest).SkipLast(keep - 1);
-        foreach (var old in expired.Select(backup => backup.Path).Where(path => !IsNeeded(path)))
+        foreach (var old in Expired(keep, newest).Select(backup => backup.Path).Where(path => !IsNeeded(path)))
         {
             Directory.Move(old, old + Partial);
             // A restore may have pinned it just before the move.
@@ -121,6 +103,12 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
 
         bool IsNeeded(string path) =>
             BackupFiles.IsPinned(path, now) || Directory.GetFiles(path, "*.qcow2").Any(IsInUse);
+    }
+
+    private IEnumerable<GuestBackup> Expired(KeepPolicy keep, string newest)
+    {
+        var milestones = keep.Milestones(List().Where(one => one.Verified).Select(one => one.Time.ToDateTime()));
+        return Ranked(newest).SkipLast(keep.Last - 1).Where(one => !milestones.Contains(one.Time.ToDateTime()));
     }
 
     private IEnumerable<GuestBackup> Ranked(string newest) =>
@@ -142,9 +130,6 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
         }
     }
 
-    private static string NameOf(DateTimeOffset time) =>
-        time.UtcDateTime.ToString(TimeForm, CultureInfo.InvariantCulture);
-
     private static GuestBackup? Read(string path)
     {
         var file = new FileInfo(Path.Combine(path, Manifest));
@@ -155,22 +140,12 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
 
         try
         {
-            using var document = JsonDocument.Parse(File.ReadAllText(file.FullName));
-            var metadata = document.RootElement.GetProperty("metadata");
-            var labels = metadata.GetProperty("labels");
-            var parameters = document.RootElement.GetProperty("spec").GetProperty("parameters").EnumerateObject();
             var lengths = BackupFiles.LengthsIn(path);
-            return new GuestBackup
+            return new GuestBackup(BackupManifest.Read(File.ReadAllText(file.FullName)))
             {
                 Path = path,
-                Guest = $"{metadata.GetProperty("name")}",
-                Time = Timestamp.FromDateTimeOffset(DateTimeOffset.ParseExact(
-                    $"{labels.GetProperty("backup-time")}", TimeForm, null, DateTimeStyles.AssumeUniversal)),
-                Frozen = $"{labels.GetProperty("backup-frozen")}" == "true",
-                Stopped = labels.TryGetProperty("backup-stopped", out var stopped) && $"{stopped}" == "true",
                 Verified = lengths.Count > 0 && Directory.GetFiles(path, $"*{BackupFiles.Damaged}") is []
                     && lengths.All(image => BackupFiles.LengthOf($"{path}/{image.Key}") == image.Value),
-                Parameters = { parameters.ToDictionary(one => one.Name, one => $"{one.Value}") },
                 SizeBytes = file.Directory!.GetFiles().Sum(one => one.Length),
             };
         }
@@ -182,5 +157,5 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
         }
     }
 
-    private string PathOf(DateTimeOffset time) => Path.Combine(_path, NameOf(time));
+    private string PathOf(DateTimeOffset time) => Path.Combine(_path, BackupManifest.NameOf(time));
 }

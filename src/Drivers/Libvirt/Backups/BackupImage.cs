@@ -46,6 +46,10 @@ internal static class BackupImage
         }
     }
 
+    /// <summary>qemu-img appends "(43.01/100%)" for each percent.</summary>
+    public static int PercentIn(string progressFile) =>
+        int.TryParse(File.ReadAllText(progressFile).Split('(')[^1].Split('.')[0], out var percent) ? percent : 0;
+
     private static Task<ToolResult> RunAsync(string progressFile, string[] arguments, CancellationToken ended) =>
         Shell.TryRunAsync(ended, ["-c", "exec qemu-img \"$@\" >\"$0\"", progressFile, .. arguments]);
 }

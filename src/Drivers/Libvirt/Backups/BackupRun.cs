@@ -4,59 +4,39 @@ using Microkernel.Drivers.Libvirt.Domains;
 
 namespace Microkernel.Drivers.Libvirt.Backups;
 
-/// <summary>Makes one backup. Whatever the target does, the source is let go as soon as this is cancelled.</summary>
-internal sealed class BackupRun(GuestSpec guest, IBackupSource source, BackupFolder folder, string progressFile)
+/// <summary>Reads a volume once.</summary>
+/// <param name="Start">Begins it.</param>
+/// <param name="ReadPercent">Takes its progress from <see cref="BackupRun.ProgressFile"/>.</param>
+internal sealed record BackupPass(Func<CancellationToken, Task> Start, Func<int> ReadPercent);
+
+/// <summary>Reads a guest for one backup. Whatever the target does, cancelling lets the source go at once.</summary>
+internal sealed class BackupRun(
+    GuestSpec guest, IBackupSource source, string progressFile, TimeProvider time, Action<int> progress)
 {
     /// <summary>Longest time for one percent of a disk.</summary>
     public static readonly TimeSpan StallTimeout = TimeSpan.FromHours(1);
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
-    private static readonly HostTool Sync = new("sync", "coreutils", StallTimeout);
 
-    /// <summary>Returns the backup's directory.</summary>
-    public async Task<string> RunAsync(
-        BackupTarget target, TimeProvider time, Action<int> progress, CancellationToken ended)
-    {
-        var partial = await target.CallAsync(() => folder.Begin(time.GetUtcNow()), ended);
-        try
-        {
-            var (moment, consistency) = await CopyAllAsync(partial, time, progress, ended);
-            var hashes = new Dictionary<string, string>();
-            foreach (var image in guest.Volumes.Select(volume => $"{volume}.qcow2"))
-            {
-                hashes[image] = await BackupFiles.HashAsync($"{partial}/{image}", ended).WaitAsync(ended);
-            }
+    public IBackupSource Source => source;
 
-            await target.CallAsync(() => folder.Describe(partial, guest, moment, consistency, hashes), ended);
-            await Sync.RunAsync(ended, partial).WaitAsync(ended);
-            var path = await target.CallAsync(() => folder.Complete(partial, moment), ended);
-            await Sync.RunAsync(ended, Path.GetDirectoryName(path)!).WaitAsync(ended);
-            return path;
-        }
-        catch
-        {
-            _ = target.CallAsync(() => Directory.Delete(partial, recursive: true), CancellationToken.None);
-            throw;
-        }
-    }
+    public string ProgressFile => progressFile;
 
-    private async Task<(DateTimeOffset Moment, Consistency Consistency)> CopyAllAsync(
-        string partial, TimeProvider time, Action<int> progress, CancellationToken ended)
+    public DateTimeOffset Now => time.GetUtcNow();
+
+    /// <summary>Fixes the moment, and takes each volume through its passes.</summary>
+    public async Task<(DateTimeOffset Moment, Consistency Consistency)> ReadAsync(
+        Func<string, DateTimeOffset, BackupPass[]> passesOf, CancellationToken ended)
     {
         using var copying = CancellationTokenSource.CreateLinkedTokenSource(ended);
         try
         {
             var consistency = await source.BeginAsync(ended);
-            var moment = time.GetUtcNow();
-            foreach (var (index, volume) in guest.Volumes.Index())
+            var moment = Now;
+            var passes = guest.Volumes.SelectMany(volume => passesOf(volume, moment)).ToList();
+            foreach (var (index, pass) in passes.Index())
             {
-                var (from, image) = (source.AddressOf(volume), $"{partial}/{volume}.qcow2");
-                await FollowAsync(
-                    () => BackupImage.CopyAsync(from, image, guest.CompressesBackups, progressFile, copying.Token),
-                    percent => Report(2 * index, percent), ended);
-                await FollowAsync(
-                    () => BackupImage.ReadBackAsync(from, image, progressFile, copying.Token),
-                    percent => Report((2 * index) + 1, percent), ended);
+                await FollowAsync(pass, percent => progress(((100 * index) + percent) / passes.Count), copying.Token);
             }
 
             return (moment, consistency);
@@ -66,22 +46,20 @@ internal sealed class BackupRun(GuestSpec guest, IBackupSource source, BackupFol
             await copying.CancelAsync();
             await source.EndAsync();
         }
-
-        void Report(int pass, int percent) => progress(((100 * pass) + percent) / (2 * guest.Volumes.Count));
     }
 
-    private async Task FollowAsync(Func<Task> start, Action<int> progress, CancellationToken ended)
+    private async Task FollowAsync(BackupPass pass, Action<int> report, CancellationToken ended)
     {
         await File.WriteAllTextAsync(progressFile, "", ended);
-        var pass = start();
-        for (var (percent, since) = (-1, 0L); await Task.WhenAny(pass, Task.Delay(LookInterval, ended)) != pass;)
+        var work = pass.Start(ended);
+        for (var (percent, since) = (-1, 0L); await Task.WhenAny(work, Task.Delay(LookInterval, ended)) != work;)
         {
             ended.ThrowIfCancellationRequested();
             await source.TendAsync();
-            if (ReadPercent() is var now && now != percent)
+            if (pass.ReadPercent() is var now && now > percent)
             {
                 (percent, since) = (now, Stopwatch.GetTimestamp());
-                progress(percent);
+                report(percent);
             }
             else if (Stopwatch.GetElapsedTime(since) > StallTimeout)
             {
@@ -90,10 +68,6 @@ internal sealed class BackupRun(GuestSpec guest, IBackupSource source, BackupFol
         }
 
         await source.TendAsync();
-        await pass;
+        await work;
     }
-
-    /// <summary>qemu-img appends "(43.01/100%)" for each percent.</summary>
-    private int ReadPercent() =>
-        int.TryParse(File.ReadAllText(progressFile).Split('(')[^1].Split('.')[0], out var percent) ? percent : 0;
 }

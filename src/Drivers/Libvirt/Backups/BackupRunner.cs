@@ -35,7 +35,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         EndLeftExport(guest, standing);
         if (standing.Schedule != guest.Backups)
         {
-            if (standing.Schedule is not null && standing.Schedule.Directory != guest.Backups?.Directory)
+            if (standing.Schedule is not null && standing.Schedule.Place != guest.Backups?.Place)
             {
                 standing.Cancel?.Invoke();
             }
@@ -50,29 +50,29 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
 
         if (standing.Work.IsCompleted && now >= standing.NextTry)
         {
-            Start(guest, stopped, schedule.Directory, isRequested: false);
+            Start(guest, stopped, schedule.Place, isRequested: false);
         }
 
         var reason = standing.Failure ?? (schedule.IsMissed(standing.Due, now) ? "it has not ended in time" : null);
         return reason is null ? ProblemOfDamage(guest, standing.Damage) : new(
-            "MK-GUEST-BACKUP", $"{guest.Name} has missed its backup to {schedule.Directory}: {reason.TrimEnd('.')}.",
+            "MK-GUEST-BACKUP", $"{guest.Name} has missed its backup to {schedule.Place}: {reason.TrimEnd('.')}.",
             $"Fix that, and try it: mkctl vm backup {guest.Name}");
     }
 
     /// <summary>Starts a backup for an administrator, and returns its id.</summary>
-    public string Request(GuestSpec guest, string? directory, StoppedVolumes? stopped = null)
+    public string Request(GuestSpec guest, string? place, StoppedVolumes? stopped = null)
     {
         using var turn = _lock.EnterScope();
         var standing = StandingOf(guest);
-        directory ??= guest.Backups?.Directory
-            ?? throw new ResourceActionException($"{guest.Name} has no backup-directory, and none was given");
-        if (!directory.StartsWith('/'))
+        place ??= guest.Backups?.Place ?? throw new ResourceActionException(
+            $"{guest.Name} has no backup-directory or backup-repository, and none was given");
+        if (!place.StartsWith('/') && RepositoryPath.Parse(place) is not { Steps: [] })
         {
-            throw new AgentArgumentException("meta[\"directory\"]", "expected an absolute path");
+            throw new AgentArgumentException("meta[\"directory\"]", "expected an absolute path, or REPOSITORY:");
         }
 
         return standing.Work.IsCompleted
-            ? Start(guest, stopped, directory, isRequested: true)
+            ? Start(guest, stopped, place, isRequested: true)
             : throw new ResourceActionException($"a backup of {guest.Name} is under way");
     }
 
@@ -124,11 +124,11 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     private BackupExport? ExportOf(GuestSpec guest) =>
         QemuProcess.Find(guest.Process) is { } qemu ? new(guest, qemu, files, hypervisor) : null;
 
-    private string Start(GuestSpec guest, StoppedVolumes? stopped, string directory, bool isRequested)
+    private string Start(GuestSpec guest, StoppedVolumes? stopped, string place, bool isRequested)
     {
         var standing = StandingOf(guest);
         var id = $"{Guid.NewGuid():N}"[..8];
-        var schedule = guest.Backups?.Directory.TrimEnd('/') == directory.TrimEnd('/') ? guest.Backups : null;
+        var schedule = guest.Backups?.Place.TrimEnd('/') == place.TrimEnd('/') ? guest.Backups : null;
         Publish(guest, $"{id} running 0");
         Launch(standing, async ended =>
         {
@@ -136,7 +136,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
             {
                 var source = (IBackupSource?)stopped ?? ExportOf(guest)
                     ?? throw new ResourceActionException("a guest of Xen can be backed up only while it is stopped");
-                var backup = await BackUpAsync(guest, source, id, directory, schedule, isRequested, ended);
+                var backup = await BackUpAsync(guest, source, id, place, schedule, isRequested, ended);
                 PublishGood(guest, backup);
                 standing.Succeed(schedule, backup.Time.ToDateTimeOffset());
                 Publish(guest, $"{id} done {backup.Path}");
@@ -155,15 +155,13 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     }
 
     private async Task<V1.GuestBackup> BackUpAsync(
-        GuestSpec guest, IBackupSource source, string id, string directory, BackupSchedule? schedule,
+        GuestSpec guest, IBackupSource source, string id, string place, BackupSchedule? schedule,
         bool isRequested, CancellationToken ended)
     {
-        var target = BackupTarget.Of(directory);
-        var folder = new BackupFolder(directory, setup.Session.Cluster, guest.Name, guest.BackupSeries);
+        var (target, store) = (BackupTarget.Of(place), IBackupStore.Of(place, setup.Session.Cluster, guest));
         var now = setup.Time.GetUtcNow();
-        // The directory knows of the backups that the other host has made.
-        var newest = (await target.CallAsync(folder.List, ended))
-            .FindLast(one => one.Verified && one.Time.ToDateTimeOffset() <= now);
+        // The target knows of the backups that the other host has made.
+        var newest = (await store.ListAsync(ended)).FindLast(one => one.Verified && one.Time.ToDateTimeOffset() <= now);
         if (schedule is not null)
         {
             PublishGood(guest, newest);
@@ -177,11 +175,11 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         await target.Turn.WaitAsync(ended);
         try
         {
-            var path = await new BackupRun(guest, source, folder, files.ProgressOf(guest.Name))
-                .RunAsync(target, setup.Time, percent => Publish(guest, $"{id} running {percent}"), ended);
-            StandingOf(guest).Damage =
-                await new Retention(target, folder, schedule?.Keep ?? int.MaxValue).ApplyAsync(path, now, ended);
-            return await target.CallAsync(() => BackupFolder.Find(path).Single(), ended);
+            var run = new BackupRun(
+                guest, source, files.ProgressOf(guest.Name), setup.Time,
+                percent => Publish(guest, $"{id} running {percent}"));
+            (var backup, StandingOf(guest).Damage) = await store.AddAsync(run, schedule?.Keep, ended);
+            return backup;
         }
         finally
         {
@@ -211,7 +209,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     private void PublishGood(GuestSpec guest, V1.GuestBackup? backup) => setup.State.Publish(new AttributeChange
     {
         Name = $"backed-up:{guest.Name}",
-        Value = backup is null ? "" : $"{backup.Time.Seconds} {guest.BackupSeries}".TrimEnd(),
+        Value = backup is not { Verified: true } ? "" : $"{backup.Time.Seconds} {guest.BackupSeries}".TrimEnd(),
     });
 
     /// <summary>The state of one guest's schedule. A result counts only for the schedule it began with.</summary>

@@ -1,34 +1,44 @@
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
 
 namespace Microkernel.Drivers.Libvirt.Backups;
 
 /// <summary>Where and when a guest is backed up. Pure.</summary>
-/// <param name="Directory">It must exist, so that nothing is written beneath a file system that is not mounted.</param>
+/// <param name="Place">A directory, or a repository's name with a colon.</param>
 /// <param name="Interval">Between two backups.</param>
 /// <param name="At">A time of day, in UTC, from which the intervals are counted.</param>
-/// <param name="Keep">How many complete backups stay.</param>
-internal sealed record BackupSchedule(string Directory, TimeSpan Interval, TimeOnly At, int Keep)
+/// <param name="Keep">Which complete backups stay.</param>
+internal sealed record BackupSchedule(string Place, TimeSpan Interval, TimeOnly At, KeepPolicy Keep)
 {
+    private const int CountMax = 1000;
+
+    private static readonly string[] Details =
+        ["backup-interval", "backup-at", "backup-keep", "backup-keep-days", "backup-keep-weeks", "backup-keep-months"];
+
     /// <summary>Returns null for a guest that has none.</summary>
     /// <exception cref="AgentArgumentException">A parameter is malformed.</exception>
     public static BackupSchedule? Read(ParameterReader reader)
     {
         var interval = reader.Duration("backup-interval", TimeSpan.FromMinutes(1), TimeSpan.FromDays(366));
-        var keep = reader.Number("backup-keep", 1, 1000);
+        var keep = new KeepPolicy(
+            (int)(reader.Number("backup-keep", 1, CountMax) ?? 7),
+            CountOf("days"), CountOf("weeks"), CountOf("months"));
         if (!TimeOnly.TryParseExact(reader.Text("backup-at") ?? "2:00", "H:mm", out var at))
         {
             throw reader.Wrong("backup-at", "a time of day in UTC, such as 02:00");
         }
 
-        if (GuestSpec.PathIn(reader, "backup-directory") is { } directory)
+        if (PlaceIn(reader) is { } place)
         {
-            return new(directory, interval ?? TimeSpan.FromDays(1), at, (int)(keep ?? 7));
+            return new(place, interval ?? TimeSpan.FromDays(1), at, keep);
         }
 
-        return interval is null && keep is null && reader.Text("backup-at") is null
+        return Details.All(name => reader.Text(name) is null)
             ? null
-            : throw reader.Wrong("backup-directory", "a directory, as other backup parameters are given");
+            : throw reader.Wrong("backup-directory", "a directory or backup-repository, as backups are scheduled");
+
+        int CountOf(string periods) => (int)(reader.Number($"backup-keep-{periods}", 0, CountMax) ?? 0);
     }
 
     /// <summary>Returns the first scheduled time after a backup.</summary>
@@ -38,4 +48,13 @@ internal sealed record BackupSchedule(string Directory, TimeSpan Interval, TimeO
     /// <summary>Whether a backup is so late that it counts as missed, although no attempt has failed.</summary>
     public bool IsMissed(DateTimeOffset due, DateTimeOffset now) =>
         (now - due).TotalMinutes > Math.Clamp(Interval.TotalMinutes, 2, 12 * 60);
+
+    private static string? PlaceIn(ParameterReader reader) =>
+        (GuestSpec.PathIn(reader, "backup-directory"), reader.Text("backup-repository")) switch
+        {
+            (var directory, null) => directory,
+            (null, { } name) when RepositoryPath.Parse($"{name}:") is { Steps: [] } repository => $"{repository}",
+            (null, _) => throw reader.Wrong("backup-repository", "the name of a repository's resource"),
+            _ => throw reader.Wrong("backup-directory", "no value, since backup-repository is given"),
+        };
 }

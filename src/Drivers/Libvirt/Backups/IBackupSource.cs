@@ -21,6 +21,9 @@ internal interface IBackupSource
     /// <summary>Returns the name by which qemu-img reads a volume as a raw disk.</summary>
     string AddressOf(string volume);
 
+    /// <summary>Returns a command that prints the whole of a volume, or fails.</summary>
+    string[] ReaderOf(string volume);
+
     /// <summary>Is called several times a second, and after the last read.</summary>
     /// <exception cref="Driver.ResourceActionException">The backup must end at once, and is worthless.</exception>
     Task TendAsync();

@@ -1,20 +1,23 @@
+using Microkernel.Backups;
 using Microkernel.Driver;
 
 namespace Microkernel.Drivers.Libvirt.Backups;
 
 /// <summary>Removes old backups, once the one that takes their place as the oldest has proved to be whole.</summary>
-internal sealed class Retention(BackupTarget target, BackupFolder folder, int keep)
+internal sealed class Retention(BackupTarget target, BackupFolder folder, KeepPolicy keep)
 {
     /// <summary>Returns what is wrong with a stored backup; null for nothing.</summary>
     public async Task<string?> ApplyAsync(string newest, DateTimeOffset now, CancellationToken ended)
     {
-        var damaged = new List<string>();
+        List<string> intact = [], damaged = [];
         try
         {
-            while (await target.CallAsync(() => folder.OldestKept(keep, newest), ended) is { } oldest
-                && !await IsIntactAsync(oldest, ended))
+            while ((await target.CallAsync(() => folder.OldestKept(keep, newest), ended)).Except(intact)
+                .FirstOrDefault() is { } oldest)
             {
-                damaged.Add(damaged.Contains(oldest) ? throw new IOException($"{oldest} is damaged") : oldest);
+                var verdict = damaged.Contains(oldest) ? throw new IOException($"{oldest} is damaged")
+                    : await IsIntactAsync(oldest, ended) ? intact : damaged;
+                verdict.Add(oldest);
             }
         }
         catch (ResourceActionException e)

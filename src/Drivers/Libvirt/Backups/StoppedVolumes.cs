@@ -38,6 +38,12 @@ internal sealed class StoppedVolumes(GuestSpec guest, VolumeHooks volumes, Func<
         },
     }.ToJsonString();
 
+    public string[] ReaderOf(string volume) =>
+    [
+        "dd", $"if={volumes.CopyOf(volume)}", "bs=1M", "iflag=direct,count_bytes",
+        $"count={VolumeHooks.BytesOf(volume)}", "status=none",
+    ];
+
     public Task TendAsync() => CountWrites() == _writes
         ? Task.CompletedTask
         : throw new ResourceActionException($"a volume of {guest.Name} was written to meanwhile");

@@ -30,6 +30,9 @@ public sealed class HostTool(string name, string package, TimeSpan timeout)
     /// <summary>Whether it is killed when the driver ends, however that happens, instead of running on.</summary>
     public bool EndsWithDriver { get; init; }
 
+    /// <summary>Most bytes of standard output that are read.</summary>
+    public int OutputBytesMax { get; init; } = ToolRun.StandardOutputBytesMax;
+
     /// <summary>What is missing for it to run, for people; null when it is there.</summary>
     public string? Problem =>
         ToolEnvironment.Find(name) is null ? $"{name} is not installed: install {package}" : null;
@@ -63,6 +66,7 @@ public sealed class HostTool(string name, string package, TimeSpan timeout)
                         ? ["-c", Leash, $"{Environment.ProcessId}", path, .. arguments]
                         : arguments,
                     SeparateOutput = true,
+                    StandardOutputLimit = OutputBytesMax,
                     Secrets = Secrets,
                 },
                 limit.Token);
@@ -92,7 +96,7 @@ public sealed class HostTool(string name, string package, TimeSpan timeout)
         reason.Append(result switch
         {
             { TimedOut: true } => $"{result.Ending} ({AgentDuration.Format(timeout)})",
-            { StandardOutputCut: true } => $"wrote more than {ToolRun.StandardOutputBytesMax} bytes, its output is cut",
+            { StandardOutputCut: true } => $"wrote more than {OutputBytesMax} bytes, its output is cut",
             _ => result.Ending,
         });
         var words = result.Output.Length > 0 ? result.Output : result.StandardOutput.Trim();

@@ -85,6 +85,7 @@ public static class Headlines
         ["MK-POSTGRES-HOSTS"] = "The hosts of database % differ",
         ["MK-POSTGRES-STALE"] = "Database % has only a stale copy",
         ["MK-QUORUM-LOST"] = "The quorum is lost",
+        ["MK-REPOSITORY"] = "Repository % needs attention",
         ["MK-RESOURCE-DEGRADED"] = "% is degraded",
         ["MK-RESOURCE-DOWN"] = "% is down",
         ["MK-RESOURCE-FAILED"] = "% has failed",

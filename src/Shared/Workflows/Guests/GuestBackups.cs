@@ -1,8 +1,10 @@
+using Microkernel.Driver;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Workflows;
 
-/// <summary>Finds backups in a directory that the hosts may or may not share.</summary>
+/// <summary>Finds backups in a repository, or in a directory that the hosts may or may not share.</summary>
 public static class GuestBackups
 {
     /// <summary>Returns each once, with a node that has it, the oldest first.</summary>
@@ -10,10 +12,18 @@ public static class GuestBackups
         string directory, IEnumerable<string> nodes, IClusterReader cluster, CancellationToken cancellation)
     {
         var found = new List<(string Node, GuestBackup Backup)>();
-        await foreach (var answer in Task.WhenEach(nodes.Select(ListOnAsync)))
+        var asked = nodes.Select(ListOnAsync).ToList();
+        var isRepository = RepositoryPath.Parse(directory) is not null;
+        await foreach (var answer in Task.WhenEach(asked))
         {
+            if (isRepository && !answer.IsCompletedSuccessfully && asked.Exists(other => !other.IsFaulted))
+            {
+                // Any host that reaches it will do.
+                continue;
+            }
+
             found.AddRange(await answer);
-            if (found.Exists(one => one.Backup.Path == directory.TrimEnd('/')))
+            if (isRepository || found.Exists(one => one.Backup.Path == directory.TrimEnd('/')))
             {
                 // No host can have a newer one, so a mount that hangs on another need not be waited for.
                 break;
@@ -37,9 +47,9 @@ public static class GuestBackups
     public static async Task<(string Node, GuestBackup Backup)> FindAsync(
         string path, Pool pool, IClusterReader cluster, CancellationToken cancellation)
     {
-        if (!path.StartsWith('/'))
+        if (!RepositoryPath.IsPlace(path))
         {
-            throw Mistakes.Invalid("backup", path, "an absolute path");
+            throw Mistakes.Invalid("backup", path, "an absolute path, or one in a repository such as nas:office/web");
         }
 
         var found = await ListAsync(path, pool.Serving, cluster, cancellation);
@@ -51,7 +61,7 @@ public static class GuestBackups
                 $"Copy {far.Backup.Path} to {string.Join(" or ", pool.Serving)}, and name the copy.");
         }
 
-        return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
+        var chosen = found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
         {
             [] => throw Mistakes.NotFound(
                 "backup", $"No host of {pool.Name} has a complete backup in {path}", "See 'mkctl vm backups'."),
@@ -60,7 +70,21 @@ public static class GuestBackups
             var several => throw Mistakes.Refused(
                 "backup", $"{path} has the backups of several guests", "Name one guest's directory.", several),
         };
+        var hasParameters = chosen.Backup.Parameters.Count > 0 || chosen.Backup.Path == path;
+        return hasParameters ? chosen : await FindAsync(chosen.Backup.Path, pool, cluster, cancellation);
     }
+
+    /// <summary>Returns the path of the image that a backup has of a volume.</summary>
+    public static string ImageOf(GuestBackup backup, string volume) =>
+        $"{backup.Path}/{Path.GetFileName(volume)}.{(RepositoryPath.Parse(backup.Path) is null ? "qcow2" : "raw")}";
+
+    /// <summary>Returns the path of a guest's scheduled backups; null if it has none.</summary>
+    public static string? PlaceOf(V1.Object guest, string cluster) =>
+        guest.Resource.Parameters.GetValueOrDefault("backup-repository") is [_, ..] repository
+            ? $"{new RepositoryPath(repository, cluster, guest.InstanceName())}"
+            : guest.Resource.Parameters.GetValueOrDefault("backup-directory") is [_, ..] directory
+                ? Path.Combine(directory, cluster, guest.InstanceName())
+                : null;
 
     /// <summary>Keeps a new guest's retention away from the backups of an earlier guest of its name.</summary>
     public static void BeginSeries(Dictionary<string, string> parameters, GetStatusResponse now) =>

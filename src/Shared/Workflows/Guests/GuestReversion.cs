@@ -33,7 +33,7 @@ internal sealed record GuestReversion(string Backup, List<V1.Object> Volumes, Di
         var volumes = new List<V1.Object>();
         foreach (var (index, name) in names.Index())
         {
-            var image = $"{backup.Path}/{Path.GetFileName(saved[index])}.qcow2";
+            var image = GuestBackups.ImageOf(backup, saved[index]);
             volumes.AddRange(await new HostImages(cluster, pools.ElementAtOrDefault(index) ?? pools[0])
                 .VolumeFromAsync(name, "backup", node, image, CancellationToken.None));
         }

@@ -9,7 +9,10 @@ internal static class RestoredGuest
 {
     /// <summary>What a copy must not share with its original.</summary>
     private static readonly string[] Identity =
-        ["bridges", "mac-addresses", "instance-id", "backup-directory", "backup-interval", "backup-at", "backup-keep"];
+    [
+        "bridges", "mac-addresses", "instance-id", "backup-directory", "backup-repository", "backup-interval",
+        "backup-at", "backup-keep", "backup-keep-days", "backup-keep-weeks", "backup-keep-months",
+    ];
 
     /// <summary>What depends on the hosts.</summary>
     private static readonly string[] OfHosts = ["machine", "cpu-model", "iso", "drivers-iso", "host"];
@@ -37,7 +40,7 @@ internal static class RestoredGuest
         var images = new HostImages(cluster, pool);
         foreach (var (volume, saved) in volumes.Zip(GuestVolumes.Of(backup.Parameters)))
         {
-            var image = $"{backup.Path}/{Path.GetFileName(saved)}.qcow2";
+            var image = GuestBackups.ImageOf(backup, saved);
             objects.AddRange(await images.VolumeFromAsync(volume, "backup", node, image, cancellation));
         }
 

@@ -34,6 +34,7 @@ internal abstract class CreateCommand(string name, string description, CommandEn
             new CreatePoolCommand(environment),
             new CreateVolumeCommand(environment),
             new CreateVmCommand(environment),
+            new CreateRepositoryCommand(environment),
         };
 
     /// <inheritdoc/>

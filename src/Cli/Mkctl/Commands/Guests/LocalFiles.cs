@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
+using Microkernel.Driver;
 using Microkernel.Model;
 
 namespace Microkernel.Cli.Commands.Guests;
@@ -14,6 +15,10 @@ internal static class LocalFiles
         "" => throw CommandFailure.Usage(option.Name, "", "the path of a file"),
         var path => Path.GetFullPath(path),
     };
+
+    /// <summary>Makes the path of a backup absolute, unless it is in a repository.</summary>
+    public static string PlaceOf(string given) =>
+        given.Length == 0 || RepositoryPath.Parse(given) is not null ? given : Path.GetFullPath(given);
 
     public static string? Read(CommandSession session, Option<string?> option) =>
         PathOf(session, option) is { } path ? Read(option.Name, path) : null;

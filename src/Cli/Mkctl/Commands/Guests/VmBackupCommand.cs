@@ -22,8 +22,8 @@ internal sealed class VmBackupCommand : ClusterCommand
 
     private readonly Option<string?> _to = new("--to")
     {
-        Description = "An existing directory on the guest's host. Default: its parameter backup-directory.",
-        HelpName = "DIRECTORY",
+        Description = "An existing directory on its host, or a repository as in nas:. Default: that of its schedule.",
+        HelpName = "PLACE",
     };
 
     /// <summary>Creates the command.</summary>
@@ -51,7 +51,9 @@ internal sealed class VmBackupCommand : ClusterCommand
         var request = new StartGuestBackupRequest
         {
             Guest = guest.InstanceName(),
-            Directory = LocalFiles.PathOf(session, _to) ?? "",
+            Directory = session.Value(_to) is [_, ..] to
+                ? LocalFiles.PlaceOf(to)
+                : LocalFiles.PathOf(session, _to) ?? "",
         };
         var begun = await TryStartAsync(session, request, cancellation)
             ?? await BackupDuringUpgrade.StartAsync(session, guest, request.Directory, storage.Status, cancellation);

@@ -3,6 +3,7 @@ using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
 using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Failures;
+using Microkernel.Driver;
 using Microkernel.Model;
 using Microkernel.V1;
 using Microkernel.Workflows;
@@ -12,9 +13,9 @@ namespace Microkernel.Cli.Commands.Guests;
 /// <summary><c>mkctl vm backups</c>.</summary>
 internal sealed class VmBackupsCommand : ClusterCommand
 {
-    private readonly Argument<string> _where = new("GUEST|DIRECTORY")
+    private readonly Argument<string> _where = new("GUEST|PLACE")
     {
-        Description = "A guest that has a backup-directory, or the absolute path of a directory on the hosts.",
+        Description = "A guest that has scheduled backups, a directory on the hosts, or a repository as in nas:.",
     };
 
     /// <summary>Creates the command.</summary>
@@ -30,12 +31,24 @@ internal sealed class VmBackupsCommand : ClusterCommand
         ("mkctl vm backups /backup", "Also lists those of deleted guests and of other clusters."),
     ];
 
+    /// <summary>A repository may be far away.</summary>
+    protected override TimeSpan DefaultTimeout => TimeSpan.FromMinutes(4);
+
+    /// <summary>Reads an argument that is the path of backups, or the name of their guest.</summary>
+    public static string PlaceOf(CommandSession session, Argument<string> argument, Storage storage)
+    {
+        var given = session.Value(argument);
+        return RepositoryPath.IsPlace(given)
+            ? given
+            : GuestBackups.PlaceOf(storage.Find("guest", GuestObjects.Agent, given), storage.Status.Cluster)
+                ?? throw CommandFailure.Usage(argument.Name, given, "a path, since this guest has no schedule");
+    }
+
     /// <inheritdoc/>
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var storage = await StorageCalls.ReadAsync(session, cancellation);
-        var where = session.Value(_where);
-        var directory = where.StartsWith('/') ? where : DirectoryOf(where, storage);
+        var directory = PlaceOf(session, _where, storage);
         var hosts = storage.Status.Nodes
             .Where(node => node.IsPresent() && node.Drivers.Any(driver => driver.Name == "libvirt"));
         var found = await GuestBackups.ListAsync(
@@ -53,14 +66,6 @@ internal sealed class VmBackupsCommand : ClusterCommand
     [
         one.Backup.Guest, $"{one.Backup.Time.ToDateTime():s}Z", (one.Backup.SizeBytes + (1 << 20) - 1) >> 20,
         one.Backup.Stopped ? "stopped" : one.Backup.Frozen ? "frozen" : "crash", one.Node, one.Backup.Path,
-        one.Backup.Verified ? "yes" : "no",
+        !one.Backup.Verified ? "no" : one.Backup.Path.StartsWith('/') ? "yes" : "sampled",
     ];
-
-    private string DirectoryOf(string name, Storage storage)
-    {
-        var guest = storage.Find("guest", GuestObjects.Agent, name);
-        return guest.Resource.Parameters.TryGetValue("backup-directory", out var directory)
-            ? Path.Combine(directory, storage.Status.Cluster, guest.InstanceName())
-            : throw CommandFailure.Usage(_where.Name, name, "a directory, since this guest has no backup-directory");
-    }
 }

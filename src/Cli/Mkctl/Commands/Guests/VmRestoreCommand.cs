@@ -11,7 +11,7 @@ internal sealed class VmRestoreCommand : StorageChangeCommand
 {
     private readonly Argument<string> _backup = new("BACKUP")
     {
-        Description = "A backup's directory on a host of the pool, or the guest's directory for its newest backup.",
+        Description = "A backup's path, as 'mkctl vm backups' lists it; without its last step, the newest backup.",
     };
 
     private readonly Option<string> _pool = new("--pool")
@@ -56,7 +56,7 @@ internal sealed class VmRestoreCommand : StorageChangeCommand
     {
         var recipe = new RestoredGuestRecipe
         {
-            Backup = session.Value(_backup) is [_, ..] path ? Path.GetFullPath(path) : "",
+            Backup = LocalFiles.PlaceOf(session.Value(_backup)),
             Pool = session.Value(_pool),
             Name = session.Value(_name) ?? "",
             Bridges = { _network.Bridges(session) },

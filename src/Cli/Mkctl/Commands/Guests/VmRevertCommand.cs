@@ -13,7 +13,7 @@ internal sealed class VmRevertCommand : ClusterCommand
 
     private readonly Argument<string> _backup = new("BACKUP")
     {
-        Description = "A backup's directory on one of its hosts, as 'mkctl vm backups' lists it.",
+        Description = "A backup's path, as 'mkctl vm backups' lists it.",
     };
 
     private readonly Option<bool> _yes = new("--yes") { Description = "Do not ask." };
@@ -40,7 +40,7 @@ internal sealed class VmRevertCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var name = session.Value(_name);
-        var path = session.Value(_backup) is [_, ..] given ? Path.GetFullPath(given) : "";
+        var path = LocalFiles.PlaceOf(session.Value(_backup));
         var spec = new JobSpec { RevertGuest = new RevertGuestJob { Guest = name, Backup = path } };
         var jobs = new JobClient(session);
         if (!session.Value(_yes))
