@@ -1,6 +1,7 @@
 using Microkernel.Driver.V1;
 using Microkernel.Kernel.State;
 using Microkernel.Model;
+using Microkernel.Model.Reports;
 using Microkernel.V1;
 
 namespace Microkernel.Api;
@@ -21,6 +22,14 @@ internal static class StoredJobs
         }
 
         return jobs;
+    }
+
+    /// <summary>Those among some jobs that the list of guests reports.</summary>
+    public static IEnumerable<Job> OfGuests(ClusterSnapshot snapshot, IEnumerable<Job> jobs)
+    {
+        var byGuest = GuestJobs.ByGuest(jobs);
+        return snapshot.OfKind(V1.Object.SpecOneofCase.Resource).Where(one => byGuest.Contains(one.Name()))
+            .SelectMany(guest => GuestJobs.Of(guest, byGuest).All);
     }
 
     public static bool AnyRuns(ClusterSnapshot snapshot) => snapshot.RowsOf(ApiTables.Jobs).Values

@@ -17,6 +17,15 @@ internal sealed class CoreClient(IDriverSession session)
             .GetFactsAsync(new() { WithResources = true }, options).ResponseAsync,
         ended);
 
+    public async Task<IReadOnlyList<Guest>> ListGuestsAsync(CancellationToken ended) => (await CallAsync(
+        (core, options) => new GuestService.GuestServiceClient(core).ListGuestsAsync(new(), options).ResponseAsync,
+        ended)).Guests;
+
+    public Task StartJobAsync(JobSpec spec, CancellationToken ended) => CallAsync(
+        (core, options) => new JobService.JobServiceClient(core)
+            .StartJobAsync(new() { Spec = spec }, options).ResponseAsync,
+        ended);
+
     /// <summary>It waits for the resource's turn, so only the caller limits it.</summary>
     public Task<InstructResourceResponse> InstructAsync(InstructResourceRequest request, CancellationToken ended) =>
         CallAsync(

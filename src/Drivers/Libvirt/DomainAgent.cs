@@ -99,7 +99,11 @@ internal sealed partial class DomainAgent : IResourceAgent
 
             result = result with
             {
-                Attributes = [_guests.Problems.AttributeOf(guest.Name), GuestAddresses.Attribute(guest.Name, [])],
+                Attributes =
+                [
+                    _guests.Problems.AttributeOf(guest.Name), GuestAddresses.Attribute(guest.Name, []),
+                    BootWatch.Attribute(guest.Name),
+                ],
             };
         }
 
@@ -130,6 +134,13 @@ internal sealed partial class DomainAgent : IResourceAgent
             case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-backup":
                 var backup = _running.Backups.Request(guest, operation.Meta.GetValueOrDefault("directory"));
                 return CommandAnswer.Of(ResourceState.Started, "backup", backup);
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-export":
+                _running.Backups.Export(guest, operation.Meta.GetValueOrDefault("id", ""));
+                return CommandAnswer.Of(ResourceState.Started, "export", operation.Meta["id"]);
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-attach":
+                return await _running.AttachDisksAsync(guest, operation.Timeout / 2) is { } flaw
+                    ? throw new ResourceActionException(flaw)
+                    : CommandAnswer.Of(ResourceState.Started, "volumes", string.Join(',', guest.Disks));
             default:
                 break;
         }
@@ -184,6 +195,11 @@ internal sealed partial class DomainAgent : IResourceAgent
 
         _guests.Problems.Set(guest.Name, ProblemSource.Monitor, null);
         var backup = _running.Backups.CancelAsync(guest, budget.Step);
+        if (guest.IsTrial)
+        {
+            await _hypervisor.PowerOffAsync(guest.Process, budget.Step, deadline);
+        }
+
         var isCut = await _hypervisor.StopAsync(guest.Process, budget, _running.WatchForHang(guest, budget), deadline);
         var waited = budget.Grace - budget.GraceLeft;
         await backup;

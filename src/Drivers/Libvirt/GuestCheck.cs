@@ -11,6 +11,9 @@ internal sealed class GuestCheck(VolumeHooks volumes, Hypervisor hypervisor, Gue
 
     public HardwareSurvey Hardware { get; } = new(hypervisor);
 
+    public static bool FiltersVlans(string bridge) => $"/sys/class/net/{bridge}/bridge/vlan_filtering" is var file
+        && File.Exists(file) && File.ReadAllText(file).Trim() == "1";
+
     public bool Concerns(string agent) => agent == LibvirtCatalogue.Domain.Name;
 
     public async ValueTask<HostFindings> CheckAsync(CheckedResource resource, CancellationToken cancellationToken)
@@ -37,6 +40,7 @@ internal sealed class GuestCheck(VolumeHooks volumes, Hypervisor hypervisor, Gue
             hypervisor.OwnGuests, hypervisor.CanAccelerate, File.Exists(hypervisor.Socket))
         {
             IsXen = hypervisor is XenHypervisor,
+            VlanBridges = [.. GuestHost.TaggedOf(guest).Where(FiltersVlans)],
             HasProgram = name => ToolEnvironment.Find(name) is not null,
         };
         return host is { IsXen: false, HasLibvirt: true }

@@ -16,6 +16,9 @@ internal sealed record GuestHost(
     /// <summary>Null while they are not known.</summary>
     public HostCapabilities? Capabilities { get; init; }
 
+    /// <summary>The bridges that keep VLANs apart. On any other, a card's tag would confine nothing.</summary>
+    public IEnumerable<string> VlanBridges { get; init; } = [];
+
     public Func<string, bool> HasProgram { get; init; } = _ => true;
 
     /// <summary>Returns why it cannot run a guest; null if nothing is known against that.</summary>
@@ -25,6 +28,10 @@ internal sealed record GuestHost(
         { IsEmulated: false } when !CanAccelerate => "it has no /dev/kvm",
         _ when guest.MemoryMiB > MemoryMiB => $"it has {MemoryMiB} MiB of memory, and {guest.MemoryMiB} are needed",
         _ when guest.Bridges.Except(Interfaces).FirstOrDefault() is { } bridge => $"it has no bridge {bridge}",
+        _ when TaggedOf(guest).Any() && (IsXen || Capabilities is { TagsCards: false }) =>
+            "a card's VLAN tag needs KVM and libvirt 11 or later",
+        _ when TaggedOf(guest).Except(VlanBridges).FirstOrDefault() is { } bridge =>
+            $"its bridge {bridge} does not filter VLANs",
         _ when OwnGuests.Contains(guest.Name) => $"its libvirt has its own {guest.Name} (see 'virsh undefine')",
         { Machine: { HasState: true } or { IsWindows: true } } when IsXen =>
             "it runs Xen, and UEFI, a TPM and the profile for Windows need KVM",
@@ -32,4 +39,8 @@ internal sealed record GuestHost(
         { Machine.HasTpm: true } when !HasProgram("swtpm_setup") => "swtpm-tools is not installed there",
         _ => Capabilities?.Against(guest.Machine, guest.IsEmulated),
     };
+
+    /// <summary>Returns the bridges of a guest's cards that have a tag.</summary>
+    public static IEnumerable<string> TaggedOf(GuestSpec guest) =>
+        guest.Bridges.Where((_, card) => guest.VlanTags[card] is not null);
 }

@@ -11,6 +11,7 @@ internal enum ProblemSource
     Cleanup,
     StoppedBackup,
     PowerCut,
+    Restores,
 }
 
 /// <summary>The problems that this host reports of its guests, whether or not they run.</summary>

@@ -21,6 +21,11 @@ internal sealed class GuestStarter(GuestFiles files, VolumeHooks volumes, Hyperv
                 $"libvirt has its own {guest.Name}, which it could start as well: virsh undefine {guest.Name}");
         }
 
+        if (GuestHost.TaggedOf(guest).FirstOrDefault(bridge => !GuestCheck.FiltersVlans(bridge)) is { } open)
+        {
+            throw new ResourceActionException(Outcome.FailedHere, $"the bridge {open} does not filter VLANs");
+        }
+
         guests.Stopped.Forget(guest.Name);
         await guests.Cleanup.WithdrawAsync(guest, deadline);
         var definition = files.PrivateOf(guest.Name, "domain.xml");

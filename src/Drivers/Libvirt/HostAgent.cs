@@ -81,6 +81,10 @@ internal sealed class HostAgent(
                     operation.Meta.GetValueOrDefault("guest", ""), operation.Meta.GetValueOrDefault("directory"),
                     cancellationToken);
                 return CommandAnswer.Of(ResourceState.Started, "backup", backup);
+            case ResourceAction.Notify when operation.Meta.GetValueOrDefault("command") == "admin-export":
+                var export = operation.Meta.GetValueOrDefault("id", "");
+                await stopped.ExportAsync(operation.Meta.GetValueOrDefault("guest", ""), export, cancellationToken);
+                return CommandAnswer.Of(ResourceState.Started, "export", export);
             default:
                 break;
         }

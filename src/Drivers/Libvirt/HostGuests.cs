@@ -11,17 +11,21 @@ internal sealed class HostGuests
     private static readonly TimeSpan StoppedInterval = TimeSpan.FromSeconds(30);
 
     private readonly DriverSetup _setup;
+    private readonly CoreClient _core;
+    private readonly ScheduledRestores _restores;
 
     public HostGuests(GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, GuestLinks links, DriverSetup setup)
     {
         _setup = setup;
+        _core = new(setup.Session);
         Problems = new(setup.State, setup.Time);
-        Running = new(files, hypervisor, Problems, links, setup);
+        Running = new(files, volumes, hypervisor, Problems, links, setup);
         Cleanup = new(files, volumes, hypervisor, Running.States, Problems);
-        Stopped = new(new(setup.Session), volumes, Running.Backups, Problems, setup.Session);
+        Stopped = new(_core, volumes, Running.Backups, Problems, setup.Session);
+        _restores = new(_core, Problems, setup.Session, setup.Time);
         new GuestMetrics(() => Running.All, Running.Backups).Observe();
         _ = RepeatAsync(CleanupInterval, CleanAsync);
-        _ = RepeatAsync(StoppedInterval, () => Stopped.LookAsync(CancellationToken.None));
+        _ = RepeatAsync(StoppedInterval, FollowSchedulesAsync);
     }
 
     public GuestProblems Problems { get; }
@@ -31,6 +35,13 @@ internal sealed class HostGuests
     public GuestCleanup Cleanup { get; }
 
     public StoppedGuests Stopped { get; }
+
+    private async Task FollowSchedulesAsync()
+    {
+        var facts = await _core.FactsAsync(CancellationToken.None);
+        Stopped.Look(facts);
+        await _restores.LookAsync(Stopped.Declared(facts), facts);
+    }
 
     private Task CleanAsync()
     {

@@ -40,6 +40,7 @@ internal static class LibvirtCatalogue
             {
                 new ExclusiveUse { Kind = "volume", Parameters = { "volumes" } },
                 new ExclusiveUse { Kind = "volume", Parameters = { "state-volume" } },
+                new ExclusiveUse { Kind = "volume", Parameters = { "added-volumes" } },
             },
             RestartNeedsConsent = true,
             DefersParameters = true,
@@ -55,11 +56,18 @@ internal static class LibvirtCatalogue
             {
                 Required = true,
             },
-            Text("bridges", "Bridges of the hosts, with commas between. It gets a network card on each."),
+            Live("added-volumes", "Further disks, which 'mkctl vm add-disk' has given it while it ran."),
+            Text("disk-buses", "For KVM, virtio, scsi, sata or ide for each disk, with commas. Default: virtio."),
+            Text("bridges", "A bridge for each network card, with commas between. br0:20 confines one to VLAN 20."),
+            Text("card-models", "For KVM, virtio, e1000e, e1000, vmxnet3 or rtl8139 for each card. Default: virtio."),
             Text("mac-addresses", "One for each bridge, with commas between. Default: derived from mac-seed."),
             Text("mac-seed", "Any text, from which its MAC addresses follow. Default: its name and the cluster's."),
             Live("iso", "Path of a CD image on the hosts, from which it boots while its disk is empty."),
             Live("drivers-iso", "Path of an image for a second CD drive (KVM)."),
+            new Parameter(Text("cloud-init", "Whether it gets a disk for cloud-init. Default: true."))
+            {
+                Type = ParameterType.Boolean,
+            },
             Text("address", "For cloud-init, the first card's address, such as 10.1.4.20/24. Default: by DHCP."),
             Text("gateway", "For cloud-init, the default gateway."),
             Text("dns", "For cloud-init, name servers, with commas between."),
@@ -76,6 +84,7 @@ internal static class LibvirtCatalogue
             },
             Text("cpu-model", "For KVM, a CPU model such as EPYC,+ibpb,-xsaves. Default: that of the first host."),
             Text("machine", "For KVM, a machine type such as pc-i440fx-7.2. Default: the first host's newest."),
+            Text("system-uuid", "For KVM, the UUID that its firmware reports. Default: derived from its name."),
             Text("generation-id", "For KVM, a UUID. A new one tells Windows that its disks have been restored."),
             Select(
                 "profile", "KVM's devices. All but basic have a watchdog, a guest agent's channel and a tablet.",
@@ -111,6 +120,12 @@ internal static class LibvirtCatalogue
                 Type = ParameterType.Boolean,
             },
             Live("backup-series", "Retention leaves the backups that were made with another value."),
+            Live("restore-test-interval", "Time between two tests of its newest backup, such as 30d. Default: never."),
+            Live("follows", "Makes it a standby copy of another cluster's backups; see 'mkctl vm follow'."),
+            new Parameter(Text("trial", "Marks the copy in a test of a restore, whose power is cut at its stop."))
+            {
+                Type = ParameterType.Boolean,
+            },
             new Parameter(Live("next.X", $"Replaces X from the next start on: {string.Join(", ", NextStart.Names)}."))
             {
                 Family = true,

@@ -8,7 +8,8 @@ namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Looks after the guests that run here: their disks' sizes, CDs, state, agents and backups.</summary>
 internal sealed class RunningGuests(
-    GuestFiles files, Hypervisor hypervisor, GuestProblems problems, GuestLinks links, DriverSetup setup)
+    GuestFiles files, VolumeHooks volumes, Hypervisor hypervisor, GuestProblems problems, GuestLinks links,
+    DriverSetup setup)
 {
     private readonly ConcurrentDictionary<string, GuestSpec> _guests = [];
 
@@ -16,6 +17,7 @@ internal sealed class RunningGuests(
     private readonly ConcurrentDictionary<string, long> _knownBytes = [];
 
     private readonly CdDrives _drives = new(files, hypervisor);
+    private readonly BootWatch _boots = new(hypervisor, setup.Time);
     private readonly AgentWatch _agents = new(hypervisor.VirshAsync, setup.Time);
     private readonly GuestAddresses _addresses = new(hypervisor, setup.Time);
 
@@ -47,7 +49,8 @@ internal sealed class RunningGuests(
         var asksAgent = hasChannel && operation.Action == ResourceAction.Monitor;
         var silence = asksAgent ? _agents.SilenceAsync(guest, patience) : Task.FromResult(TimeSpan.Zero);
         var cd = _drives.ChangeAsync(guest, operation.Action == ResourceAction.Reload, patience);
-        var addresses = LookForAddressesAsync();
+        var reports = AskAsync();
+        var disks = AttachDisksAsync(guest, patience);
         if (!Backups.IsExporting(guest))
         {
             await AnnounceSizesAsync(guest, patience / guest.Disks.Count);
@@ -58,18 +61,29 @@ internal sealed class RunningGuests(
             return new(Outcome.Failed, ResourceState.Failed, $"the guest agent of {guest.Name} does not answer");
         }
 
-        var setting = await cd ?? guest.Mistake ?? (unsaved is null ? null : $"its state is not saved: {unsaved}")
+        var setting = (await Task.WhenAll(disks, cd)).OfType<string>().FirstOrDefault() ?? guest.Mistake
+            ?? (unsaved is null ? null : $"its state is not saved: {unsaved}")
             ?? (qemu?.HasLostItsTpm() == true ? "its TPM has ended, and returns only with a restart" : null)
             ?? (hasChannel || guest.RestartsWhenSilentFor is null ? null : "its profile has no guest agent to ask");
         var hung = Backups.ProblemOfFreeze(guest) ?? AgentWatch.ProblemOf(guest.Name, await silence);
         var problem = new[] { hung, missedBackup, links.ProblemOf(guest.Name), ProblemOfSetting(guest.Name, setting) }
             .OfType<ResourceProblem>().MaxBy(one => one.IsCritical);
-        return judged with { Attributes = [Report(guest, problem), .. await addresses] };
+        return judged with { Attributes = [Report(guest, problem), .. await reports] };
 
         // An agent takes one question at a time.
-        async Task<AttributeChange[]> LookForAddressesAsync() =>
-            await _addresses.LookAsync(guest, await silence == TimeSpan.Zero && asksAgent, patience / 2);
+        async Task<AttributeChange[]> AskAsync()
+        {
+            var mayAsk = await silence == TimeSpan.Zero && asksAgent;
+            return guest.IsTrial
+                ? [await _boots.LookAsync(guest, mayAsk, patience / 2)]
+                : await _addresses.LookAsync(guest, mayAsk, patience / 2);
+        }
     }
+
+    /// <summary>Returns why the guest lacks a disk that was added to it; null if it has all.</summary>
+    public Task<string?> AttachDisksAsync(GuestSpec guest, TimeSpan patience) => guest.AddedDisks.Count == 0
+        ? Task.FromResult<string?>(null)
+        : new AddedDisks(files, volumes, hypervisor).AttachAsync(guest, patience);
 
     /// <summary>Returns what tells, during a stop, whether a guest hangs. Its agent's silence is no proof.</summary>
     public Func<bool> WatchForHang(GuestSpec guest, StopBudget budget)
@@ -89,6 +103,7 @@ internal sealed class RunningGuests(
         _addresses.Forget(guest.Name);
         _guests.TryRemove(guest.Name, out _);
         _drives.Forget(guest.Name);
+        _boots.Forget(guest.Name);
         _agents.Forget(guest.Name);
         foreach (var volume in guest.Disks)
         {

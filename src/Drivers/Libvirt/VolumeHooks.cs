@@ -20,6 +20,11 @@ internal sealed class VolumeHooks(string folder)
     public static long BytesOf(string volume) =>
         512 * long.Parse(File.ReadAllText($"{SysfsOf(volume)}/size"), CultureInfo.InvariantCulture);
 
+    /// <summary>The fifth number counts the completed writes (Linux, Documentation/block/stat.rst).</summary>
+    public static long WritesTo(string volume) => long.Parse(
+        File.ReadAllText($"{SysfsOf(volume)}/stat").Split(' ', StringSplitOptions.RemoveEmptyEntries)[4],
+        CultureInfo.InvariantCulture);
+
     /// <summary>Returns what stays the same while nobody reads or writes them; null if they may be busy.</summary>
     public static string? RestOf(IEnumerable<string> volumes)
     {

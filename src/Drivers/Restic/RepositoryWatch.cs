@@ -24,6 +24,9 @@ internal sealed class RepositoryWatch(Repository repository, DriverSetup setup) 
     private ResourceProblem? _problem;
     private string? _upkeepFailure;
 
+    /// <summary>The last recorded check when that failed. A later one, by any host, ends the failure.</summary>
+    private string? _checkBeforeFailure;
+
     private string Name => repository.Name;
 
     private string CheckCommand => $"mkctl agent run {Name} {ResticCatalogue.Check}";
@@ -93,8 +96,8 @@ internal sealed class RepositoryWatch(Repository repository, DriverSetup setup) 
     private async Task<bool> IsOwnTurnAsync(RepositoryContents contents, CancellationToken stopped)
     {
         var now = setup.Time.GetUtcNow();
-        return now >= _nextUpkeep && DueOf(contents) <= now.UtcDateTime
-            && UpkeepPolicy.KeeperOf(Name, await FactsAsync(stopped)) == setup.Session.Node;
+        return now >= _nextUpkeep && DueOf(contents) <= now.UtcDateTime && await FactsAsync(stopped) is var facts
+            && UpkeepPolicy.KeeperOf(Name, facts) == setup.Session.Node && !UpkeepPolicy.IsBeingRestored(Name, facts);
     }
 
     private async Task KeepUpAsync(RepositoryContents contents, CancellationToken stopped)
@@ -109,6 +112,7 @@ internal sealed class RepositoryWatch(Repository repository, DriverSetup setup) 
         catch (Exception e) when (e is ResourceActionException or RpcException or OperationCanceledException)
         {
             _upkeepFailure = e is OperationCanceledException ? "it has not ended within a day" : e.Message.TrimEnd('.');
+            _checkBeforeFailure = LastCheckIn(contents);
             _nextUpkeep = setup.Time.GetUtcNow() + UpkeepRetryInterval;
         }
     }
@@ -125,12 +129,14 @@ internal sealed class RepositoryWatch(Repository repository, DriverSetup setup) 
             { IsCritical = true, Headline = $"Repository {Name} has failed its check" };
         }
 
-        var isLate = late > UpkeepPolicy.Interval || (_upkeepFailure is not null && late >= TimeSpan.Zero);
-        return !isLate ? null : new(
+        var hasFailed = _upkeepFailure is not null && _checkBeforeFailure == LastCheckIn(contents);
+        return !(hasFailed || late > UpkeepPolicy.Interval) ? null : new(
             Code, $"{Name} has missed its daily check, or the removal of old backups{cause}.",
-            $"See whether other programs lock it, or it is full. Then: {CheckCommand}")
+            $"See whether it is locked or full, or a restore from it is stuck. Then: {CheckCommand}")
         { Headline = $"Repository {Name} has missed its check" };
     }
+
+    private static string? LastCheckIn(RepositoryContents contents) => contents.Checks is [.., var one] ? one.Id : null;
 
     private DateTime? DueOf(RepositoryContents contents) =>
         UpkeepPolicy.DueOf(contents, setup.Session.Cluster, setup.Time.GetUtcNow().UtcDateTime);

@@ -19,7 +19,7 @@ public static class RecipeBook
             var all = await cluster.ListAsync(cancellation);
             if (request.HasDeletedGuest)
             {
-                var storage = Storage.Of(all, await cluster.GetStatusAsync(cancellation));
+                var storage = await ReadStorageAsync();
                 return new() { Deleted = { StorageChanges.DeleteGuest(request.DeletedGuest, storage) } };
             }
 
@@ -29,8 +29,13 @@ public static class RecipeBook
                     await NewPostgres.ExpandAsync(postgres, all, NewPassword, cluster, cancellation),
                 { PostgresBackup: { } backup } => await PostgresBackups.ExpandAsync(backup, all, cluster, cancellation),
                 { Container: { } container } => await NewContainer.ExpandAsync(container, all, cluster, cancellation),
-                { Repository: { } repository } =>
-                    NewRepository.Expand(repository, Storage.Of(all, await cluster.GetStatusAsync(cancellation))),
+                { Repository: { } repository } => NewRepository.Expand(repository, await ReadStorageAsync()),
+                { AdoptedGuest: { } guest } =>
+                    await ImportedGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
+                { ImportedGuest: { } guest } =>
+                    await ImportedGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
+                { TakeOver: { } guests } =>
+                    await TakeOver.ExpandAsync(guests, await ReadStorageAsync(), cluster, cancellation),
                 { Rollback: { } rollback } => await Rollback.ExpandAsync(rollback, all, cluster, cancellation),
                 _ => ([.. await ObjectsOfAsync(request, all, cluster, cancellation)], []),
             };
@@ -41,7 +46,10 @@ public static class RecipeBook
                 made.Metadata.Revision = Defaults.CreateOnlyRevision;
             }
 
-            return new() { Objects = { objects }, Notes = { notes, Storage.NotesOn(objects) } };
+            var fresh = objects.Where(one => one.Metadata.Revision == Defaults.CreateOnlyRevision);
+            return new() { Objects = { objects }, Notes = { notes, Storage.NotesOn(fresh) } };
+
+            async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));
         }
         catch (MistakeException e)
         {
@@ -59,8 +67,6 @@ public static class RecipeBook
             { Guest: { } guest } => await NewGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { RestoredGuest: { } guest } =>
                 await RestoredGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
-            { AdoptedGuest: { } guest } =>
-                await AdoptedGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { Appliance: { } appliance } => NewAppliance.Expand(appliance, all, NewPassword()),
             { Address: { } address } => NewAddress.Expand(address, all),
             { Service: { } service } => NewService.Expand(service, all),
@@ -71,7 +77,7 @@ public static class RecipeBook
                 "", null,
                 "a recipe: pool, volume, guest, appliance, postgres, address, service, defined_guest"
                 + ", restored_guest, adopted_guest, grown_volume, added_disk, deleted_guest, container, rollback"
-                + ", postgres_backup or repository"),
+                + ", postgres_backup, repository, imported_guest or take_over"),
         };
 
         async Task<Storage> ReadStorageAsync() => Storage.Of(all, await cluster.GetStatusAsync(cancellation));

@@ -63,10 +63,12 @@ public sealed class VmAdoptTests : IDisposable
 
         var declared = cluster.Requests.OfType<ApplyRequest>().Last().Objects.Where(o => o.Resource is not null)
             .Select(o => string.Join(
-                ' ', o.Resource.Parameters.Select(one => $"{one.Key}={one.Value}").Order().Prepend(o.Name())));
+                ' ', o.Resource.Parameters.Select(one => $"{one.Key}={one.Value}").Order()
+                    .Where(one => !one.StartsWith("backup-series", StringComparison.Ordinal)).Prepend(o.Name())));
         Assert.Equal(
             [
-                "mail bridges=br0 cpus=2 mac-addresses=52:54:00:ea:0b:61 memory=2048M volumes=mail-disk0,mail-disk1",
+                "mail bridges=br0 cloud-init=false cpus=2 mac-addresses=52:54:00:ea:0b:61 memory=2048M"
+                    + " system-uuid=f69f4ed5-83f0-408b-a115-97b9780382ec volumes=mail-disk0,mail-disk1",
                 "libvirt",
                 "mail-disk0 image=/images/mail.qcow2 pool=fast promoted-by=guest size=24M source=b",
                 "mail-disk1 image=/images/data.raw pool=fast promoted-by=guest size=8M source=b",
@@ -95,15 +97,13 @@ public sealed class VmAdoptTests : IDisposable
     [Theory]
     [InlineData("type='kvm'", "type='xen'", "not a KVM")]
     [InlineData("x86_64", "aarch64", "for x86")]
-    [InlineData("<os>", "<os firmware='efi'>", "BIOS")]
-    [InlineData("<os>", "<os><loader type='pflash'>/OVMF_CODE.fd</loader>", "BIOS")]
+    [InlineData("<os>", "<os><kernel>/vmlinuz</kernel>", "from its disk")]
     [InlineData("unit='KiB'", "unit='GiB'", "KiB")]
-    [InlineData("file='/images/data.raw'", "dev='/dev/vg/data'", "vdb is not a file")]
-    [InlineData("'vdb' bus='virtio'", "'sda' bus='sata'", "sda is not a virtio disk")]
+    [InlineData("file='/images/data.raw'", "protocol='rbd'", "vdb is not a file")]
+    [InlineData("'vdb' bus='virtio'", "'sda' bus='usb'", "sda is not on virtio")]
     [InlineData("<driver type='qcow2'/>", "<shareable/>", "vda has <shareable>")]
     [InlineData("<interface type='bridge'>", "<interface type='network'>", "plain bridge")]
-    [InlineData("</interface>", "<vlan><tag id='7'/></vlan></interface>", "VLAN")]
-    [InlineData("<model type='virtio'/>", "<model type='e1000'/>", "not a virtio card")]
+    [InlineData("</interface>", "<vlan><tag id='7'/><tag id='8'/></vlan></interface>", "VLAN")]
     [InlineData("</devices>", "<tpm/></devices>", "<tpm>")]
     public void Guest_ThatWouldLoseSomething_IsRefusedWithTheReason(string part, string changed, string words)
     {
@@ -115,7 +115,23 @@ public sealed class VmAdoptTests : IDisposable
     [Fact]
     public void Disk_FromWhichTheGuestBoots_BecomesTheFirstVolume() => Assert.Equal(
         ["/images/data.raw", "/images/mail.qcow2"],
-        LibvirtDefinition.Read(With("<target dev='vdb'", "<boot order='1'/><target dev='vdb'")).Images);
+        LibvirtDefinition.Read(With("<target dev='vdb'", "<boot order='1'/><target dev='vdb'")).Disks
+            .Select(disk => disk.File));
+
+    [Fact]
+    public void Guest_KeepsItsUefiVariablesBlockDevicesAndAgent()
+    {
+        var guest = LibvirtDefinition.Read(
+            With("<os>", "<os><loader type='pflash'>/OVMF_CODE_4M.fd</loader><nvram>/mail_VARS.fd</nvram>")
+                .Replace("file='/images/data.raw'", "dev='/dev/vg/data'", StringComparison.Ordinal)
+                .Replace(
+                    "</devices>", "<channel><target name='org.qemu.guest_agent.0'/></channel></devices>",
+                    StringComparison.Ordinal));
+
+        Assert.Equal(
+            ("uefi", "/mail_VARS.fd", "/dev/vg/data", "linux"),
+            (guest.Firmware, guest.Variables?.File, guest.Disks[1].File, guest.Settings["profile"]));
+    }
 
     private static string With(string part, string changed) => Mail.Replace(part, changed, StringComparison.Ordinal);
 

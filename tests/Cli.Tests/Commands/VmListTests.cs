@@ -16,7 +16,7 @@ public sealed class VmListTests
 
         var run = await cluster.RunAsync("vm", "list");
 
-        Assert.Matches(@"mail +- +disabled +10\.1\.4\.9 +-\n", run.Output);
+        Assert.Matches(@"mail +- +disabled +10\.1\.4\.9 +- +-\n", run.Output);
         Assert.Matches(@"web +a +started +10\.1\.4\.20,2001:db8::1 +2027-01-15T08:00:00Z", run.Output);
     }
 

@@ -39,6 +39,31 @@ public sealed class GuestRuleTests
     }
 
     [Theory]
+    [InlineData("follows", "", false, "standby copy")]
+    [InlineData("", "sealed", false, "holds a snapshot")]
+    [InlineData("follows", "sealed", true, null)]
+    [InlineData("", "", false, null)]
+    public void Guest_NeverRunsAsAStandbyCopyOrOnASealedVolume(
+        string parameter, string annotation, bool isDisabled, string? words)
+    {
+        var before = Snapshots.Online("a").Declare("disk", disk =>
+        {
+            disk.Resource = new() { Agent = "drbd:volume" };
+            disk.Metadata.Annotations[annotation] = "a snapshot";
+        });
+        var after = before.Declare("web", web => web.Resource = new()
+        {
+            Agent = "libvirt:domain",
+            Parameters = { ["volumes"] = "disk", [parameter] = "nas:far/web" },
+            TargetRole = isDisabled ? V1.TargetRole.Stopped : default,
+        });
+
+        var objection = GuestCopyRule.Check(before, after).SingleOrDefault();
+
+        Assert.Matches(words is null ? "^ $" : $"^False .*{words}", $"{objection?.IsRisk} {objection?.Reason}");
+    }
+
+    [Theory]
     [InlineData("disk0", "disk0", false)]
     [InlineData("disk0", "disk0b", null)]
     [InlineData("other", "other", null)]

@@ -161,9 +161,9 @@ public sealed class VolumePolicyTests
     [Theory]
     [InlineData("""{ "format": "qcow2", "virtual-size": 1, "backing-filename": "/other" }""")]
     [InlineData("""{ "format": "qcow2", "format-specific": { "data": { "data-file": "/other" } } }""")]
-    [InlineData("""{ "format": "vmdk", "virtual-size": 1 }""")]
+    [InlineData("""{ "format": "vpc", "virtual-size": 1 }""")]
     public void Image_ThatMayNameOtherFiles_IsRefused(string description) =>
-        Assert.Throws<ResourceActionException>(() => DiskImage.Read("/image", description));
+        Assert.Throws<ResourceActionException>(() => ImageInfo.Read("/image", description));
 
     private static DrbdState Apart(string role, string own, string peer) => new(
         role, [], [new(0, own, 16 << 20)], [new(0, "Connecting", "Unknown")], [new(0, 0, "Off", peer, 0, 16 << 20)]);

@@ -134,6 +134,7 @@ internal static class CommandTree
         root.Add(new Command("pool", "Pools: the space for replicated volumes.")
         {
             new PoolListCommand(environment),
+            new PoolGrowCommand(environment),
             new PoolReplaceCommand(environment),
             new PoolResolveCommand(environment),
             new PoolDeleteCommand(environment),

@@ -67,12 +67,17 @@ internal static class LargeCommands
         });
         Group("node").Add(new NodeUpgradeCommand(environment));
         Group("driver").Add(new DriverVerifyCommand(environment));
-        Group("vm").Add(new VmAdoptCommand(environment));
-        Group("vm").Add(new VmBackupCommand(environment));
-        Group("vm").Add(new VmBackupsCommand(environment));
-        Group("vm").Add(new VmFetchCommand(environment));
-        Group("vm").Add(new VmRestoreCommand(environment));
-        Group("vm").Add(new VmRevertCommand(environment));
+        Array.ForEach<Command>(
+            [
+                new VmAdoptCommand(environment), new VmImportCommand(environment), new VmCloneCommand(environment),
+                new VmSnapshotCommand(environment), new VmSnapshotsCommand(environment),
+                new VmRollbackCommand(environment), new VmDeleteSnapshotCommand(environment),
+                new VmBackupCommand(environment), new VmBackupsCommand(environment), new VmFetchCommand(environment),
+                new VmRestoreCommand(environment), new VmRevertCommand(environment),
+                new VmTestRestoreCommand(environment), new VmFollowCommand(environment),
+                new VmRefreshCommand(environment), new VmTakeOverCommand(environment),
+            ],
+            Group("vm").Add);
 
         Command Group(string name) => root.Subcommands.Single(command => command.Name == name);
     }

@@ -58,12 +58,12 @@ internal static class HelpNotes
         ["fence"] = "Interrupting the command does not stop the fencing, unless you have given --expires.",
         ["job"] =
             """
-            'mkctl node patch', 'mkctl rebalance', 'mkctl volume destroy', 'mkctl pool replace', 'mkctl vm revert',
-            'mkctl md accept', 'mkctl md forget', 'mkctl pool resolve', 'mkctl postgres delete' and the restart of a
-            database start a job. It continues if you lose your connection, if mkctl is killed, or if the node that runs
-            it fails, but a database's restart ends when one of its hosts is lost. Ctrl-C in the original command
-            cancels it, and 'mkctl restore' and 'mkctl recover' cancel all jobs. Only one patch or rebalancing runs at a
-            time.
+            'mkctl node patch', 'mkctl rebalance', 'mkctl volume destroy', 'mkctl pool replace', 'mkctl md accept',
+            'mkctl md forget', 'mkctl pool resolve', 'mkctl postgres delete', the restart of a database, and the
+            commands that copy or put back a guest start a job. It continues if you lose your connection, if mkctl is
+            killed, or if the node that runs it fails, but a database's restart ends when one of its hosts is lost.
+            Ctrl-C in the original command cancels it, and 'mkctl restore' and 'mkctl recover' cancel all jobs. Only one
+            patch or rebalancing runs at a time.
 
             If a node other than a witness lacks the package microkernel-jobs, mkctl takes the steps itself, and they
             stop when it ends.

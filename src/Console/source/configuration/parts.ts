@@ -5,7 +5,7 @@ import { listOf } from "../storage/kinds";
 
 /** Returns the pools and volumes that a resource names. The cluster does not check such parameters. */
 function storageOf({ agent, parameters }: { agent: string; parameters: Record<string, string> }): string[] {
-  const names = { "drbd:volume": ["pool"], "libvirt:domain": ["volumes", "state-volume"] }[agent] ?? [];
+  const names = { "drbd:volume": ["pool"], "libvirt:domain": ["volumes", "added-volumes", "state-volume"] }[agent] ?? [];
   return names.flatMap((name) => listOf(parameters[name] ?? ""));
 }
 

@@ -1,13 +1,13 @@
-// The jobs for pools, volumes, arrays and guests.
+// The jobs for pools, volumes and arrays.
 import { RunState, type ResourceStatus } from "../../generated/microkernel/v1/status_pb.js";
 import { specOf } from "../api/objects";
 import { isChangeable, resources } from "../api/status";
 import type { Action } from "../components/question";
 import { legsOf } from "../storage/kinds";
-import { backupsOf } from "../storage/places";
 import { halvesOf } from "../storage/pools";
 import { choices } from "../wizard/recipe";
 import { jobAction } from "./actions";
+import { followGuest } from "./guestJobs";
 
 export const destroyVolume = (volume: string): Action =>
   jobAction(
@@ -61,7 +61,7 @@ function resolvePool(pool: string): Action[] {
   return [jobAction("resolvePool", `Continue with the copies of ${keep}`, question, () => ({ pool, keep, volumes }))];
 }
 
-export const poolJobs = (pool: string): Action[] => (isChangeable() ? [...resolvePool(pool), replaceDisk(pool)] : []);
+export const poolJobs = (pool: string): Action[] => (isChangeable() ? [...resolvePool(pool), replaceDisk(pool), followGuest()] : []);
 
 const acceptLegs = (resource: string, legs: readonly string[]): Action =>
   jobAction(
@@ -95,25 +95,3 @@ export function arrayJobs(array: ResourceStatus): Action[] {
   const isStuck = !array.disabled && !array.instances.some(({ state }) => state === RunState.STARTED);
   return isChangeable() && isStuck ? [acceptLegs(array.name, legsOf(array)), forgetRecord(array.name)] : [];
 }
-
-export const revertGuest = (guest: string): Action =>
-  jobAction(
-    "revertGuest",
-    "Put back to a backup",
-    {
-      title: `Put ${guest} back to a backup?`,
-      text: ["It keeps running while new volumes are filled. Its present volumes stay as they are, until somebody destroys them."],
-      dangers: [`${guest} is then restarted, without what it has written since the backup.`],
-      inputs: [
-        {
-          name: "backup",
-          label: "Backup",
-          help: "The path of a backup. Without a time at its end, the newest one.",
-          initial: backupsOf(guest),
-          required: true,
-        },
-      ],
-      typed: guest,
-    },
-    ({ backup }) => ({ guest, backup }),
-  );

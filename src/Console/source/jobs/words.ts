@@ -20,7 +20,19 @@ export function titleOf(spec: JobSpec | undefined): string {
     case "repairArray":
       return `Repair the array ${work.value.resource}`;
     case "revertGuest":
-      return `Put the guest ${work.value.guest} back to a backup`;
+      return `Put the guest ${work.value.guest} back to ${work.value.snapshot || "a backup"}`;
+    case "snapshotGuest":
+      return `Make the snapshot ${work.value.name} of ${work.value.guest}`;
+    case "deleteSnapshot":
+      return `Delete the snapshot ${work.value.name} of ${work.value.guest}`;
+    case "cloneGuest":
+      return `Clone the guest ${work.value.guest} as ${work.value.name}`;
+    case "testRestore":
+      return `Test a restore of ${work.value.guest}`;
+    case "followGuest":
+      return `Refresh the standby copy of ${work.value.guest}`;
+    case "addDisk":
+      return `Add a disk to ${work.value.guest}`;
     case "restartDatabase":
       return `Restart the database ${work.value.database}`;
     case "deleteDatabase":

@@ -1,23 +1,48 @@
-import type { Guest, GuestBackupRun } from "../../generated/microkernel/v1/guest_pb.js";
+import type { Guest, GuestBackupRun, GuestJobRun } from "../../generated/microkernel/v1/guest_pb.js";
+import { to } from "../app/route";
 import { Ago } from "../components/Ago";
 
-/** A guest's last good backup, and the one that each host has begun last. */
-export const Backups = ({ guest: { name, lastBackup, backupRuns } }: { guest: Guest }) => (
+/** What a guest could be put back to, and the backup that each host has begun last. */
+export const Backups = ({ guest }: { guest: Guest }) => (
   <>
     <p class="faint">
-      {lastBackup ? (
+      {guest.copyTime ? (
         <>
-          Last good backup <Ago time={lastBackup} suffix=" ago" />
+          Standby copy of <code>{guest.follows}</code> from <Ago time={guest.copyTime} suffix=" ago" />.{" "}
+          <a href={to("add", "take-over")}>Take over</a>
+        </>
+      ) : guest.lastBackup ? (
+        <>
+          Last good backup <Ago time={guest.lastBackup} suffix=" ago" />
         </>
       ) : (
         "No good backup is known"
       )}
     </p>
-    {backupRuns.map((run) => (
-      <Run key={run.node} guest={name} run={run} />
+    {guest.lastProvenRestore && (
+      <p class="faint">
+        Restore proven <Ago time={guest.lastProvenRestore} suffix=" ago" />
+      </p>
+    )}
+    <Failure what="test of a restore" job={guest.restoreTest} />
+    <Failure what="refresh" job={guest.refresh} />
+    {guest.snapshots.map(({ name, time }) => (
+      <p key={name} class="faint">
+        Snapshot {name} {time && <Ago time={time} suffix=" ago" />}
+      </p>
+    ))}
+    {guest.backupRuns.map((run) => (
+      <Run key={run.node} guest={guest.name} run={run} />
     ))}
   </>
 );
+
+const Failure = ({ what, job }: { what: string; job: GuestJobRun | undefined }) =>
+  job?.failure ? (
+    <p class="failure">
+      The <a href={to("job", `${job.id}`)}>last {what}</a> failed: {job.failure}
+    </p>
+  ) : null;
 
 function Run({ guest, run: { node, state } }: { guest: string; run: GuestBackupRun }) {
   switch (state.case) {

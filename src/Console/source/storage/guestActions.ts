@@ -5,7 +5,7 @@ import { specOf } from "../api/objects";
 import type { Action } from "../components/question";
 import { save } from "../components/save";
 import { changing } from "../configuration/actions";
-import { revertGuest } from "../jobs/storageJobs";
+import { guestJobs } from "../jobs/guestJobs";
 import { backupsOf, targetOf } from "./places";
 
 const danger = "It loses what it has not written to its disks.";
@@ -100,6 +100,6 @@ export const guestOffers = (guest: Guest): Action[] => [
   ...(guest.node ? [powerOff(guest), reset(guest)] : []),
   backUp(guest),
   fetchFile(guest),
-  revertGuest(guest.name),
+  ...guestJobs(guest),
   afterShutdown(guest.name),
 ];

@@ -10,6 +10,7 @@ export function targetOf(guest: string): string | undefined {
 
 /** Returns the path of its own backups there, which stands for the newest one. */
 export function backupsOf(guest: string): string | undefined {
+  const spec = specOf("resource", guest);
   const target = targetOf(guest)?.replace(/([^:])\/?$/, "$1/");
-  return target && `${target}${head.value?.cluster}/${specOf("resource", guest)?.instanceName || guest}`;
+  return spec?.parameters.follows || (target && `${target}${head.value?.cluster}/${spec?.instanceName || guest}`);
 }

@@ -39,8 +39,8 @@ const Choice = ({ address, title, summary }: { address: string; title: string; s
   </li>
 );
 
-async function expand({ request, missing }: Recipe, values: Values, signal: AbortSignal): Promise<Draft> {
-  const { objects, mistakes } = await recipeBook.expand({ recipe: request(values) }, { signal });
+async function expand({ request, missing }: Recipe, values: Values, signal: AbortSignal): Promise<Draft & { notes: string[] }> {
+  const { objects, mistakes, notes } = await recipeBook.expand({ recipe: request(values) }, { signal });
   const refused = mistakes.map(({ field, message, details }) => ({ about: "", path: field, text: [message, ...details].join(". ") }));
   // The cluster reports a missing driver for some recipes only, and would plan the starts of the others.
   const lacking = (missing?.(values) ?? []).map((advice) => ({
@@ -48,7 +48,7 @@ async function expand({ request, missing }: Recipe, values: Values, signal: Abor
     path: "",
     text: `It could not start without a driver. ${advice}`,
   }));
-  return { objects, problems: refused.length > 0 ? refused : lacking };
+  return { objects, notes, problems: refused.length > 0 ? refused : lacking };
 }
 
 function Steps({ recipe }: { recipe: Recipe }) {
@@ -62,7 +62,14 @@ function Steps({ recipe }: { recipe: Recipe }) {
   const values: Values = Object.fromEntries(asked.map(({ name }) => [name, typed[name]!.trim()]).filter(([, value]) => value));
   const isFilled = asked.every(({ name, optional }) => optional || values[name]);
   const missing = recipe.missing?.(values) ?? [];
-  const check = useCheck(isFilled && !isDone ? JSON.stringify([values, missing]) : "", known, (signal) => expand(recipe, values, signal));
+  const key = isFilled && !isDone ? JSON.stringify([values, missing]) : "";
+  const [noted, setNoted] = useState({ key: "", notes: [] as string[] });
+  const check = useCheck(key, known, async (signal) => {
+    const { notes, ...expanded } = await expand(recipe, values, signal);
+    setNoted({ key, notes });
+    return expanded;
+  });
+  const notes = noted.key === key ? noted.notes : [];
   const agents = useAgents();
   if (isDone) return <Done recipe={recipe} values={values} />;
   const byField = (all: readonly FieldProblem[]) =>
@@ -90,6 +97,15 @@ function Steps({ recipe }: { recipe: Recipe }) {
               ))}
             </Panel>
           </Findings.Provider>
+          {notes.length > 0 && (
+            <Panel title="What to know first">
+              <ul>
+                {[...new Set(notes)].map((note) => (
+                  <li key={note}>{note}</li>
+                ))}
+              </ul>
+            </Panel>
+          )}
           <Panel title="What it needs">
             <ul>
               {[...missing, ...needs(values)].map((line) => (
@@ -104,7 +120,7 @@ function Steps({ recipe }: { recipe: Recipe }) {
             draft={draft}
             merge={(now) => draft.update({ known: now })}
             isShown={(one) => asked.some((field) => isAt(one, field, values))}
-            label={`Create ${values.name || "it"}`}
+            label={recipe.button ?? `Create ${values.name || "it"}`}
             back={to("add")}
             done={() => setDone(true)}
           >

@@ -43,6 +43,8 @@ export interface Recipe {
   needs: (values: Values) => readonly string[];
   /** What to look at once it is created. */
   result: (values: Values) => readonly [kind: "group" | "resource", name: string];
+  /** The label of its button. Default: that the result is to be created. */
+  button?: string;
   /** What to say then. Default: that the result is created. */
   done?: (values: Values) => string;
 }

@@ -2,9 +2,11 @@
 import { adopted } from "./adopted";
 import { appliance } from "./appliance";
 import { guest } from "./guest";
+import { imported } from "./imported";
 import { postgres, postgresBackup } from "./postgres";
 import { addressField, nameField, type Recipe } from "./recipe";
 import { repository } from "./repository";
+import { takeOver } from "./takeOver";
 import { vm } from "./vm";
 import { pool, share, volume } from "./volumes";
 
@@ -60,7 +62,9 @@ export const recipes: Readonly<Record<string, Recipe>> = {
   volume,
   vm,
   adopted,
+  imported,
   repository,
+  "take-over": takeOver,
   guest,
   share,
   appliance,

@@ -98,3 +98,53 @@ test("a file is downloaded from the guest's newest backup", () => {
     assert.match(world.asked.FetchGuestFile.at(-1).backup, /^\/backup\/\w+\/\w+$/);
   });
 });
+
+test("a guest is rolled back to the snapshot that is chosen, and shows its proven restore", () => {
+  const world = workshop();
+  const time = { seconds: BigInt(Math.floor(Date.now() / 1000) - 7200) };
+  Object.assign(world.guests[0], {
+    snapshots: ["monday", "tuesday"].map((name) => ({ name, time })),
+    lastProvenRestore: time,
+    restoreTest: { id: 4, failure: "The pool is full." },
+  });
+  return visit(world, async (page) => {
+    await go(page, "#/storage");
+    for (const words of [/Snapshot monday/, /Restore proven/, /failed: The pool is full/]) await page.getByText(words).waitFor();
+    await picture(page, "guest-copies");
+    await press(page.getByRole("row", { name: /^web / }), "Roll back to a snapshot");
+    await confirm(page, { Type: "web" });
+    await page.getByRole("heading", { name: "Job 1: Put the guest web back to tuesday" }).waitFor();
+  });
+});
+
+test("a guest is imported by its recipe, which names what it loses", () => {
+  const objects = [object("wiki", "resource", { agent: "libvirt:domain" }, { revision: -1n })];
+  const world = workshop({ expand: () => ({ objects, notes: ["usb0 is left out."] }) });
+  return visit(world, async (page) => {
+    await go(page, "#/add/imported");
+    const form = { Name: "wiki", File: "/srv/100.conf", "Disks elsewhere": "scsi0=/dev/a=b\n" };
+    for (const [label, value] of Object.entries(form)) await page.getByLabel(new RegExp(`^${label}`)).fill(value);
+    await page.getByLabel("Host with the file").selectOption("vapp2");
+    await page.getByText("usb0 is left out.").waitFor();
+    await picture(page, "wizard-imported");
+    const { path, source, disks } = world.asked.Expand.at(-1).recipe.value;
+    assert.deepEqual([path, source, { ...disks }], ["/srv/100.conf", "vapp2", { scsi0: "/dev/a=b" }]);
+  });
+});
+
+test("a standby copy shows its age, and takes over when the originals are said to be off", () => {
+  const world = workshop({ expand: () => ({ objects: [object("web", "resource", { agent: "libvirt:domain" })] }) });
+  Object.assign(world.guests[0], { follows: "nas:office/web", copyTime: { seconds: BigInt(Math.floor(Date.now() / 1000) - 7200) } });
+  return visit(world, async (page) => {
+    await go(page, "#/storage");
+    await page.getByText(/Standby copy of nas:office\/web from 2/).waitFor();
+    await page.getByRole("link", { name: "Take over" }).click();
+    await page.getByLabel("The originals").selectOption("yes");
+    await page
+      .getByText(/Resource\/web/)
+      .first()
+      .waitFor();
+    await picture(page, "wizard-take-over");
+    assert.equal(world.asked.Expand.at(-1).recipe.value.originalsAreOff, true);
+  });
+});

@@ -47,7 +47,24 @@ const starts = [
     { repairArray: { resource: "md0", acceptedNodes: ["vapp1"] } },
   ],
   ["storage", row("md0"), "Forget its record", { Type: "md0" }, { repairArray: { resource: "md0", forget: true } }],
-  ["storage", row("web"), "Put back to a backup", { Type: "web" }, { revertGuest: { guest: "web", backup: "/backup" } }],
+  ["storage", row("web"), "Put back to a backup", { Type: "web" }, { revertGuest: { guest: "web", backup: "/backup/office/web" } }],
+  ["storage", row("web"), "Make a snapshot", { Name: "before" }, { snapshotGuest: { guest: "web", name: "before" } }],
+  ["storage", row("web"), "Test a restore", {}, { testRestore: { guest: "web" } }],
+  ["storage", row("web"), "Add a disk", { Size: "2G" }, { addDisk: { guest: "web", pool: "fast", size: "2G" } }],
+  [
+    "storage",
+    row("web"),
+    "Clone",
+    { "Name of the copy": "web2", Bridges: "br0, br1" },
+    { cloneGuest: { guest: "web", name: "web2", bridges: ["br0", "br1"], network: {} } },
+  ],
+  [
+    "storage",
+    (page) => page.getByRole("article", { name: "Pool fast" }),
+    "Follow a guest of another site",
+    { Backups: "nas:office/mail/" },
+    { followGuest: { guest: "mail", backups: "nas:office/mail/", pool: "fast" } },
+  ],
 ];
 
 test("each job is started with what was entered, and its page opens", () => {

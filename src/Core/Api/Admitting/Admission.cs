@@ -149,7 +149,7 @@ internal sealed class Admission(
             .. ConflictRule.Check(before, after, answers), .. ServiceRule.Check(before, after),
             .. patches, .. guests, RingRule.Check(before, after, heard), .. ImpactRule.Check(impacts),
             .. DateRule.Check(before, after, plan, plans.TryPlanAt), .. TargetRule.Check(before, after),
-            UpgradeRule.Check(before, after),
+            UpgradeRule.Check(before, after), .. GuestCopyRule.Check(before, after),
         ];
         return [.. all.OfType<Objection>().Distinct()];
     }

@@ -19,8 +19,8 @@ internal static class GuestRule
             let old = change.Before.Find(Object.SpecOneofCase.Resource, next.Name())
             where old?.Resource.Agent == Defaults.GuestAgent
                 && !old.Resource.Parameters.Equals(next.Resource.Parameters)
-            select Untied(old, next, change.Before, change.After) is { } untied
-                ? Task.FromResult<Objection?>(untied)
+            select (Untied(old, next, change.Before, change.After) ?? Unplugged(old, next, change.Before)) is { } harm
+                ? Task.FromResult<Objection?>(harm)
                 : JudgeAsync(old, next);
         return [.. (await Task.WhenAll(edits)).OfType<Objection>()];
 
@@ -54,6 +54,18 @@ internal static class GuestRule
         static IEnumerable<string> UntiedOf(Object guest, ClusterSnapshot snapshot) => GuestVolumes.Of(guest).Except(
             snapshot.OfKind(Object.SpecOneofCase.Order).Where(one => one.Order.Then == guest.Name())
                 .Select(one => one.Order.First));
+    }
+
+    /// <summary>A change of its added disks does not restart a guest, so it would keep what is taken. Pure.</summary>
+    public static Objection? Unplugged(Object old, Object next, ClusterSnapshot before)
+    {
+        var (was, now) = (old.Resource.Parameters, next.Resource.Parameters);
+        var had = GuestVolumes.DisksOf(was);
+        var isRestarted = was.GetValueOrDefault("volumes") != now.GetValueOrDefault("volumes");
+        return !isRestarted && !GuestVolumes.DisksOf(now).Take(had.Length).SequenceEqual(had)
+            && ActiveState.Anywhere(before).Any(copy => copy.Key.Resource == old.Name())
+                ? new($"{old.Name()} runs, so it can only gain disks. Stop it with 'mkctl disable'", IsRisk: false)
+                : null;
     }
 
     private static IEnumerable<string> HostsOf(Object guest, ClusterSnapshot snapshot)

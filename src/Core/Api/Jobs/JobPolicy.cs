@@ -34,7 +34,8 @@ internal static class JobPolicy
         {
             null or { WorkCase: JobSpec.WorkOneofCase.None } =>
                 "spec: none: expected patch, rebalance, destroy_volume, replace_disk, resolve_pool, repair_array, "
-                + "revert_guest, restart_database, restore_database or delete_database",
+                + "revert_guest, snapshot_guest, delete_snapshot, clone_guest, test_restore, follow_guest, add_disk, "
+                + "restart_database, restore_database or delete_database",
             { PhaseTimeout: { Seconds: < 0 or > TimeoutSecondsMax } or { Nanos: < 0 or > 999_999_999 } } =>
                 $"spec.phase_timeout: '{spec.PhaseTimeout.Seconds}s': expected 0s to 365 days",
             { RestoreDatabase.To: { Seconds: < 0 or > uint.MaxValue } or { Nanos: < 0 or > 999_999_999 } } =>
@@ -123,5 +124,7 @@ internal static class JobPolicy
     private static string? SubjectOf(JobSpec spec) =>
         spec.DestroyVolume?.Volume ?? spec.ReplaceDisk?.Pool ?? spec.RepairArray?.Resource
         ?? spec.RevertGuest?.Guest ?? spec.ResolvePool?.Pool ?? spec.RestartDatabase?.Database
-        ?? spec.DeleteDatabase?.Database ?? spec.RestoreDatabase?.Database;
+        ?? spec.DeleteDatabase?.Database ?? spec.RestoreDatabase?.Database ?? spec.SnapshotGuest?.Guest
+        ?? spec.DeleteSnapshot?.Guest ?? spec.CloneGuest?.Guest ?? spec.FollowGuest?.Guest ?? spec.AddDisk?.Guest
+        ?? (spec.TestRestore is { } test ? $"{test.Guest}-trial" : null);
 }

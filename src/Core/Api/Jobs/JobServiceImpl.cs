@@ -42,7 +42,8 @@ internal sealed class JobServiceImpl(
                 History = snapshot.History.Id,
                 Checkpoint = new JobCheckpoint { Term = quorum.Term },
             };
-            var expired = earlier.Where(one => one.State != JobState.Running).SkipLast(EndedMax - 1);
+            var expired = earlier.Where(one => one.State != JobState.Running).SkipLast(EndedMax - 1)
+                .ExceptBy(StoredJobs.OfGuests(snapshot, earlier).Select(one => one.Id), one => one.Id);
             var trimming = new Transaction(expired.Take(EndedMax).Select(one => ApiTables.Jobs.Delete($"{one.Id}")));
             if (await TryWriteAsync(snapshot, job, trimming, ct))
             {

@@ -13,8 +13,11 @@ namespace Microkernel.Api.Services;
 internal sealed class GuestServiceImpl(GuestDrivers drivers, StatusBuilder status, ClusterTracker tracker)
     : GuestService.GuestServiceBase
 {
-    public override async Task<ListGuestsResponse> ListGuests(ListGuestsRequest request, ServerCallContext context) =>
-        new() { Guests = { GuestList.Of(tracker.Current.Planned, await status.BuildAsync()) } };
+    public override async Task<ListGuestsResponse> ListGuests(ListGuestsRequest request, ServerCallContext context)
+    {
+        var seen = await status.BuildAsync();
+        return new() { Guests = { GuestList.Of(tracker.Current.Planned, seen, StoredJobs.Of(tracker.Current)) } };
+    }
 
     public override async Task<PowerOffGuestResponse> PowerOffGuest(
         PowerOffGuestRequest request, ServerCallContext context) =>

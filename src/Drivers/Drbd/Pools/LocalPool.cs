@@ -161,6 +161,19 @@ internal sealed class LocalPool(string name, IStatePublisher state)
         }
     }
 
+    /// <summary>Takes all of a disk that has been enlarged, and returns the pool's size in MiB.</summary>
+    public async Task<long> FillDiskAsync(CancellationToken deadline)
+    {
+        await ChangeAsync(
+            async _ =>
+            {
+                await Lvm.RunAsync(deadline, "pvresize", await Lvm.ListAsync("pvs", "pv_name", Group, deadline));
+                return true;
+            },
+            deadline);
+        return (await RequireAsync(deadline)).SizeMiB;
+    }
+
     /// <summary>Removes a copy for good. LVM refuses one that DRBD holds.</summary>
     public Task DestroyAsync(string volume, CancellationToken deadline) => ChangeAsync(
         contents => RemoveAsync(

@@ -258,25 +258,36 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
                     order.Meta.GetValueOrDefault("image") is { } place && RepositoryPath.IsPlace(place)
                         ? place
                         : PathOf("image"),
-                    deadline);
-                if (order.Meta.ContainsKey("boots") && image is DiskImage file)
+                    isRaw: order.Meta.GetValueOrDefault("image-format") == "raw", deadline);
+                if (order.Meta.ContainsKey("boots"))
                 {
-                    await file.RequireBootSectorAsync(deadline);
+                    await image.RequireBootSectorAsync(deadline);
                 }
 
                 return CommandAnswer.Of(ResourceState.Started, "size-mib", $"{image.SizeMiB}");
+            case "admin-describe":
+                return CommandAnswer.Of(ResourceState.Started, "text", GuestDescription.Read(PathOf("path"))) with
+                {
+                    Reason = "",
+                };
+            case "admin-grow":
+                return CommandAnswer.Of(ResourceState.Started, "size-mib", $"{await pool.FillDiskAsync(deadline)}");
             case "admin-replace" when await pool.ReadAsync(deadline) is not null:
                 throw new ResourceActionException($"this host still has a disk with {order.Resource}: remove it first");
             case "admin-replace":
                 await ClaimAsync(order, PathOf("disk"), deadline);
                 return Done;
             case "admin-destroy":
-                var volume = PoolSpec.CheckName("meta[\"volume\"]", order.Meta.GetValueOrDefault("volume", ""));
-                await volumes.DestroyAsync(order.Resource, volume, deadline);
+                await volumes.DestroyAsync(order.Resource, VolumeOf(), deadline);
                 return Done;
+            case "admin-ask-use":
+                var isUsed = new UseRecord(parts.DataFolder, VolumeOf()).Exists;
+                return CommandAnswer.Of(ResourceState.Started, "used", isUsed ? "true" : "false");
             default:
                 return Done;
         }
+
+        string VolumeOf() => PoolSpec.CheckName("meta[\"volume\"]", order.Meta.GetValueOrDefault("volume", ""));
 
         string PathOf(string argument) => order.Meta.GetValueOrDefault(argument) is ['/', ..] path
             ? path

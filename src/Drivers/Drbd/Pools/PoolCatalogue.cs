@@ -25,6 +25,7 @@ internal static class PoolCatalogue
             Action("start", 120), Action("stop", 20), Action("monitor", 60), Action("reload", 60),
             Action("notify", 120),
         },
+        Commands = { new AgentCommand { Name = "admin-grow", Summary = "Use the space that its disk has gained" } },
     }.RestartsOnlyFor("address");
 
     public static Agent Volume { get; } = new Agent
@@ -46,6 +47,7 @@ internal static class PoolCatalogue
             Required(Text("size", "Its size, such as 20G. It grows while in use, and never shrinks.")),
             Select("file-system", "Created on a new volume, and grown with it.", "none", "ext4"),
             Text("image", "Fills a new volume: a raw, qcow2, VMDK or VHDX file on the source, or a backup's image."),
+            Select("image-format", "raw copies the image as it is, whatever it begins with.", "auto", "raw"),
             Text("source", "The node that fills a new volume. Default: the pool's first node by name."),
             new Parameter
             {

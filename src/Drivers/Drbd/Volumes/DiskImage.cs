@@ -9,15 +9,10 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 /// <param name="SizeMiB">Of the disk that it holds, rounded up.</param>
 internal sealed record DiskImage(string Path, string Format, long SizeMiB) : IImage
 {
-    private static readonly HostTool QemuImg = new("qemu-img", "qemu-utils", TimeSpan.FromDays(1))
-    {
-        EndsWithDriver = true,
-    };
-
-    public long DataMiB => new FileInfo(Path).Length >> 20;
+    public long DataMiB { get; private init; }
 
     /// <summary>Checks an image. A backup that it belongs to is pinned first.</summary>
-    public static async Task<DiskImage> ReadAsync(string path, CancellationToken deadline)
+    public static async Task<DiskImage> ReadAsync(string path, CancellationToken deadline, bool isRaw = false)
     {
         if (new FileInfo(path) is { Exists: true } file && IsOfBackup(file))
         {
@@ -29,17 +24,26 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB) : IIm
             }
         }
 
-        var image = File.Exists(path)
-            ? Read(path, await QemuImg.RunAsync(deadline, "info", "--output=json", path))
+        string[] format = isRaw ? ["-f", "raw"] : [];
+        var info = File.Exists(path)
+            ? ImageInfo.Read(path, await QemuImg.Tool.RunAsync(deadline, ["info", "--output=json", .. format, path]))
             : throw new ResourceActionException($"there is no file {path}");
+        // A block device has no length.
+        var bytes = BackupFiles.LengthOf(path) + info.Extents.Sum(extent => BytesOf(extent, path));
+        var image = new DiskImage(path, info.Format, info.SizeMiB) { DataMiB = bytes > 0 ? bytes >> 20 : info.SizeMiB };
         return await image.IsWholeAsync(deadline)
             ? image
             : throw new ResourceActionException($"{path} is damaged or cut short: see 'qemu-img check'");
     }
 
-    /// <summary>Compares an image of a backup with its hash. That reads all of it.</summary>
+    /// <summary>Compares an image of a backup with its hash, and looks for all blocks of a VMDK image.</summary>
     public async Task RequireHashAsync(CancellationToken deadline)
     {
+        if (Format == "vmdk")
+        {
+            await QemuImg.RequireWholeAsync(Path, Path, Format, deadline);
+        }
+
         var file = new FileInfo(Path);
         if (IsOfBackup(file) && BackupFiles.HashesIn(file.DirectoryName!).TryGetValue(file.Name, out var written)
             && await BackupFiles.HashAsync(Path, deadline) != written)
@@ -55,17 +59,16 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB) : IIm
     /// <summary>What a qcow2 image has lost would be copied as zeros.</summary>
     private async Task<bool> IsWholeAsync(CancellationToken deadline)
     {
-        const int LeakedClusters = 3;
         var file = new FileInfo(Path);
         if (!IsOfBackup(file))
         {
-            // In an image that a guest has run on, leaked clusters only waste space.
-            return Format != "qcow2"
-                || (await QemuImg.TryRunAsync(deadline, "check", Path)).ExitCode is 0 or LeakedClusters;
+            // A VMDK image takes too long for a question, and is checked before its copy.
+            await (Format == "qcow2" ? QemuImg.RequireWholeAsync(Path, Path, Format, deadline) : Task.CompletedTask);
+            return true;
         }
 
         // A backup is written once, so its leaked clusters are lost data. Without its header it would pass as raw.
-        var check = await QemuImg.TryRunAsync(deadline, "check", "-f", "qcow2", "--output=json", Path);
+        var check = await QemuImg.Tool.TryRunAsync(deadline, "check", "-f", "qcow2", "--output=json", Path);
         if (check.ExitCode != 0)
         {
             return false;
@@ -92,47 +95,24 @@ internal sealed record DiskImage(string Path, string Format, long SizeMiB) : IIm
     private static bool IsOfBackup(FileInfo image) =>
         image.Extension == ".qcow2" && File.Exists($"{image.DirectoryName}/{BackupFiles.Manifest}");
 
-    private static bool HasOnlyExtentsIn(string path, JsonElement info) =>
-        info.TryGetProperty("format-specific", out var more) && more.GetProperty("data").GetProperty("extents")
-            .EnumerateArray().All(extent => extent.GetProperty("filename").GetString() == path);
-
-    /// <summary>Reads a description. An image that names other files could copy any file of the host.</summary>
-    public static DiskImage Read(string path, string json)
+    /// <summary>What a flat extent has lost would be copied as zeros.</summary>
+    private static long BytesOf(ImageInfo.Extent extent, string descriptor)
     {
-        using var document = JsonDocument.Parse(json);
-        var info = document.RootElement;
-        var format = info.GetProperty("format").GetString()!;
-        var isKnown = format is "raw" or "qcow2" or "vhdx" || (format == "vmdk" && HasOnlyExtentsIn(path, info));
-        if (!isKnown || info.TryGetProperty("backing-filename", out _)
-            || (info.TryGetProperty("format-specific", out var more)
-                && more.GetProperty("data").TryGetProperty("data-file", out _)))
+        var (file, folder) = (SystemCalls.RealPath(extent.File, 0), System.IO.Path.GetDirectoryName(descriptor)!);
+        if (file is null || System.IO.Path.GetDirectoryName(file) != SystemCalls.RealPath(folder, 0))
         {
-            throw new ResourceActionException(
-                $"{path} ({format}) is not a raw, qcow2, VMDK or VHDX image in a single file: convert it with qemu-img first");
+            throw new ResourceActionException($"{descriptor} has its data in {extent.File}, outside of its directory");
         }
 
-        return new DiskImage(path, format, (info.GetProperty("virtual-size").GetInt64() + (1 << 20) - 1) >> 20);
+        var bytes = new FileInfo(file).Length;
+        return bytes >= Math.Max(1, extent.BytesMin)
+            ? bytes
+            : throw new ResourceActionException($"{file} is cut short: it has {bytes} of {extent.BytesMin} bytes");
     }
 
-    /// <summary>Unlike "none", the cache mode "directsync" needs no flush whose failure could go unnoticed.</summary>
-    public Task CopyToZeroedAsync(string device, CancellationToken deadline) => QemuImg.RunAsync(
-        deadline, "convert", "-n", "--target-is-zero", "-t", "directsync", "-f", Format, "-O", "raw", Path, device);
+    public Task CopyToZeroedAsync(string device, CancellationToken deadline) =>
+        QemuImg.CopyToZeroedAsync(Path, Format, device, deadline);
 
-    /// <summary>qemu-img calls any unknown file raw. A disk for UEFI has this signature too.</summary>
-    public async Task RequireBootSectorAsync(CancellationToken deadline)
-    {
-        var sector = System.IO.Path.GetTempFileName();
-        try
-        {
-            await QemuImg.RunAsync(deadline, "dd", "-f", Format, "bs=512", "count=1", $"if={Path}", $"of={sector}");
-            if (await File.ReadAllBytesAsync(sector, deadline) is not [.., 0x55, 0xAA])
-            {
-                throw new ResourceActionException($"{Path} has no boot sector: if it is compressed, unpack it first");
-            }
-        }
-        finally
-        {
-            File.Delete(sector);
-        }
-    }
+    public Task RequireBootSectorAsync(CancellationToken deadline) =>
+        QemuImg.RequireBootSectorAsync(Path, Path, Format, deadline);
 }

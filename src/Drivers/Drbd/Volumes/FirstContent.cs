@@ -15,7 +15,7 @@ internal sealed class FirstContent(VolumeSpec volume, IImage? image, long sizeMi
     /// <exception cref="ResourceActionException">The image cannot be used.</exception>
     public static async Task<FirstContent> PrepareAsync(VolumeSpec volume, long sizeMiB, CancellationToken ended)
     {
-        var image = volume.Image is null ? null : await IImage.ReadAsync(volume.Image, ended);
+        var image = volume.Image is null ? null : await IImage.ReadAsync(volume.Image, volume.IsImageRaw, ended);
         await (image?.RequireHashAsync(ended) ?? Task.CompletedTask);
         return image?.SizeMiB > sizeMiB
             ? throw new ResourceActionException($"{image.Path} needs {image.SizeMiB} MiB, and it has {sizeMiB} MiB")

@@ -185,6 +185,7 @@ internal sealed class GuestAccess(DrbdParts parts, DrbdResource resource)
         resource.Last = await parts.Module.LookAsync(resource.Name, deadline);
         resource.Finding = parts.Records.FindingOf(resource.Name);
         resource.WasOutdated = parts.OutdatedRecordOf(resource.Name).Exists;
+        new UseRecord(parts.DataFolder, resource.Name).Write();
         await File.WriteAllTextAsync(PathOf("open"), "", deadline);
         if (resource.Last is not { IsPrimary: true })
         {

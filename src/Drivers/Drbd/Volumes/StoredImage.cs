@@ -8,7 +8,7 @@ internal sealed class StoredImage(Repository repository, RepositoryPath path, Sn
 {
     public string Path => $"{path}";
 
-    public long SizeMiB => (snapshot.Bytes + (1 << 20) - 1) >> 20;
+    public long SizeMiB => IImage.InMiB(snapshot.Bytes);
 
     public long DataMiB => SizeMiB;
 

@@ -149,6 +149,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         await new MirrorRecord(parts.DataFolder, name).RemoveAsync(deadline);
         await parts.OutdatedRecordOf(name).RemoveAsync(deadline);
         await new LocalPool(pool, setup.State).DestroyAsync(name, deadline);
+        new UseRecord(parts.DataFolder, name).Remove();
         parts.Records.Record(name, Finding.None);
     }
 

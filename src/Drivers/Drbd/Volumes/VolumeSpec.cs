@@ -14,6 +14,8 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
 
     public string? Image { get; init; }
 
+    public bool IsImageRaw { get; init; }
+
     public string? Source { get; init; }
 
     /// <summary>Whether the source fills it without waiting for the other copy.</summary>
@@ -38,6 +40,7 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
         {
             HasFileSystem = reader.OneOf("file-system", "none", "ext4") == "ext4",
             Image = reader.Text("image"),
+            IsImageRaw = reader.OneOf("image-format", "auto", "raw") == "raw",
             Source = reader.Text("source"),
             CreatesAlone = reader.Flag("create-alone") is true,
             IsForGuest = reader.OneOf("promoted-by", "cluster", "guest") == "guest",

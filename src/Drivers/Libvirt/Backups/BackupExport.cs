@@ -37,7 +37,7 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
 
     public string AddressOf(string volume) => volume == guest.StateVolume
         ? StateCopy
-        : $"nbd+unix:///{DomainXml.TargetOf(guest.Disks.ToList().IndexOf(volume))}?socket={Socket}";
+        : $"nbd+unix:///{DiskXml.TargetOf(guest.Disks.ToList().IndexOf(volume))}?socket={Socket}";
 
     public string[] ReaderOf(string volume) => volume == guest.StateVolume ? ["cat", StateCopy]
         : NbdCopy.Problem is { } missing ? throw new ResourceActionException(missing)
@@ -133,5 +133,5 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
         """;
 
     private string DiskOf(int index) =>
-        $"<disk name='{DomainXml.TargetOf(index)}' type='file'><scratch file='{ScratchOf(index)}'/></disk>";
+        $"<disk name='{DiskXml.TargetOf(index)}' type='file'><scratch file='{ScratchOf(index)}'/></disk>";
 }

@@ -19,6 +19,8 @@ internal static class BackupManifest
     {
         var given = spec.Parameters;
         var parameters = given.Values.Where(one => one.Key != "user-data" && !given.IsSecret(one.Key)).ToDictionary();
+        parameters["volumes"] = string.Join(',', spec.Disks);
+        parameters.Remove("added-volumes");
         parameters["instance-id"] = spec.InstanceId;
         parameters["mac-addresses"] = string.Join(',', spec.Bridges.Select((_, card) => spec.MacAddressOf(card)));
         var labels = new JsonObject

@@ -6,8 +6,8 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 
 /// <summary>Reads a volume once.</summary>
 /// <param name="Start">Begins it.</param>
-/// <param name="ReadPercent">Takes its progress from <see cref="BackupRun.ProgressFile"/>.</param>
-internal sealed record BackupPass(Func<CancellationToken, Task> Start, Func<int> ReadPercent);
+/// <param name="ReadPercent">Takes it from <see cref="BackupRun.ProgressFile"/>; null if a job watches it.</param>
+internal sealed record BackupPass(Func<CancellationToken, Task> Start, Func<int>? ReadPercent);
 
 /// <summary>Reads a guest for one backup. Whatever the target does, cancelling lets the source go at once.</summary>
 internal sealed class BackupRun(
@@ -56,12 +56,12 @@ internal sealed class BackupRun(
         {
             ended.ThrowIfCancellationRequested();
             await source.TendAsync();
-            if (pass.ReadPercent() is var now && now > percent)
+            if (pass.ReadPercent?.Invoke() is { } now && now > percent)
             {
                 (percent, since) = (now, Stopwatch.GetTimestamp());
                 report(percent);
             }
-            else if (Stopwatch.GetElapsedTime(since) > StallTimeout)
+            else if (pass.ReadPercent is not null && Stopwatch.GetElapsedTime(since) > StallTimeout)
             {
                 throw new ResourceActionException("the copy has made no progress for an hour");
             }

@@ -8,12 +8,11 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 /// <summary>
 /// Runs the backups of this host's guests in the background. The attribute "backup:GUEST" reports the last one as
 /// "ID running PERCENT", "ID done PATH" or "ID failed REASON", and "backed-up:GUEST" the newest good one as "UNIX-TIME
-/// SERIES".
+/// SERIES". An export for a snapshot or a clone takes the place of a backup. The attribute "export:GUEST" reports it
+/// as "ID begun", "ID open UNIX-TIME", "ID done UNIX-TIME" or "ID failed REASON".
 /// </summary>
 internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, DriverSetup setup)
 {
-    private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(15);
-
     private readonly ConcurrentDictionary<string, Standing> _guests = [];
     private readonly Lock _lock = new();
 
@@ -71,10 +70,43 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
             throw new AgentArgumentException("meta[\"directory\"]", "expected an absolute path, or REPOSITORY:");
         }
 
-        return standing.Work.IsCompleted
-            ? Start(guest, stopped, place, isRequested: true)
-            : throw new ResourceActionException($"a backup of {guest.Name} is under way");
+        return standing.Work.IsCompleted ? Start(guest, stopped, place, isRequested: true) : throw Busy(guest);
     }
+
+    /// <summary>Starts an export, unless it has been started.</summary>
+    public void Export(GuestSpec guest, string id, StoppedVolumes? stopped = null)
+    {
+        using var turn = _lock.EnterScope();
+        var standing = StandingOf(guest);
+        if (standing.Export == GuestSpec.CheckName("meta[\"id\"]", id))
+        {
+            return;
+        }
+
+        standing.Export = standing.Work.IsCompleted ? id : throw Busy(guest);
+        PublishExport(guest, $"{id} begun");
+        Launch(standing, async ended =>
+        {
+            try
+            {
+                var run = new BackupRun(
+                    guest, SourceOf(guest, stopped), files.ProgressOf(guest.Name), setup.Time, _ => { });
+                var moment = 0L;
+                await new ExportRun(id, guest, setup.Session.Node, new CoreClient(setup.Session).FactsAsync, setup.Time)
+                    .RunAsync(run, at => PublishExport(guest, $"{id} open {moment = at.ToUnixTimeSeconds()}"), ended);
+                PublishExport(guest, $"{id} done {moment}");
+            }
+            catch (Exception e) when (e is not OutOfMemoryException)
+            {
+                var reason = ended.IsCancellationRequested ? "it has started, stopped or moved meanwhile" : e.Message;
+                PublishExport(guest, $"{id} failed {reason}");
+            }
+        });
+        standing.CancelOfStopped = stopped is null ? null : standing.Cancel;
+    }
+
+    /// <summary>Withdraws the reports of work that an earlier driver has not finished.</summary>
+    public void TakeOver(GuestSpec guest) => StandingOf(guest);
 
     /// <summary>Ends what a stop or a migration would collide with; returns whether that is done.</summary>
     public async Task<bool> CancelAsync(GuestSpec guest, TimeSpan patience)
@@ -106,6 +138,12 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         "MK-GUEST-BACKUP", $"Of the stored backups of {guest.Name}, {damage.TrimEnd('.')}.",
         "Check the target's disks. The next backup looks again.");
 
+    private static ResourceActionException Busy(GuestSpec guest) =>
+        new($"a backup or another copy of {guest.Name} is under way");
+
+    private IBackupSource SourceOf(GuestSpec guest, StoppedVolumes? stopped) => (IBackupSource?)stopped
+        ?? ExportOf(guest) ?? throw new ResourceActionException("a guest of Xen can be copied only while stopped");
+
     private void EndLeftExport(GuestSpec guest, Standing standing)
     {
         if (standing.Work.IsCompleted && ExportOf(guest) is { IsOpen: true } left)
@@ -118,6 +156,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     {
         // Clears the report of a backup that an earlier driver did not finish.
         Publish(guest, "- idle");
+        PublishExport(guest, "- idle");
         return new();
     });
 
@@ -134,8 +173,7 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
         {
             try
             {
-                var source = (IBackupSource?)stopped ?? ExportOf(guest)
-                    ?? throw new ResourceActionException("a guest of Xen can be backed up only while it is stopped");
+                var source = SourceOf(guest, stopped);
                 var backup = await BackUpAsync(guest, source, id, place, schedule, isRequested, ended);
                 PublishGood(guest, backup);
                 standing.Succeed(schedule, backup.Time.ToDateTimeOffset());
@@ -206,58 +244,12 @@ internal sealed class BackupRunner(GuestFiles files, Hypervisor hypervisor, Driv
     private void Publish(GuestSpec guest, string value) =>
         setup.State.Publish(new AttributeChange { Name = $"backup:{guest.Name}", Value = value });
 
+    private void PublishExport(GuestSpec guest, string value) =>
+        setup.State.Publish(new AttributeChange { Name = $"export:{guest.Name}", Value = value });
+
     private void PublishGood(GuestSpec guest, V1.GuestBackup? backup) => setup.State.Publish(new AttributeChange
     {
         Name = $"backed-up:{guest.Name}",
         Value = backup is not { Verified: true } ? "" : $"{backup.Time.Seconds} {guest.BackupSeries}".TrimEnd(),
     });
-
-    /// <summary>The state of one guest's schedule. A result counts only for the schedule it began with.</summary>
-    private sealed class Standing
-    {
-        public Task Work { get; set; } = Task.CompletedTask;
-
-        public Action? Cancel { get; set; }
-
-        public Action? CancelOfStopped { get; set; }
-
-        public BackupSchedule? Schedule { get; private set; }
-
-        public DateTimeOffset? Newest { get; private set; }
-
-        public DateTimeOffset Due { get; private set; }
-
-        public DateTimeOffset NextTry { get; private set; }
-
-        public string? Failure { get; private set; }
-
-        /// <summary>What the last run has found wrong with a stored backup.</summary>
-        public string? Damage { get; set; }
-
-        public void Reschedule(BackupSchedule? schedule, DateTimeOffset now)
-        {
-            Schedule = schedule;
-            Due = NextTry = now;
-            Newest = null;
-            Failure = null;
-        }
-
-        public void Succeed(BackupSchedule? schedule, DateTimeOffset time)
-        {
-            if (schedule is not null && schedule == Schedule)
-            {
-                Reschedule(schedule, schedule.NextAfter(time));
-                Newest = time;
-            }
-        }
-
-        public void Fail(BackupSchedule? schedule, string reason, DateTimeOffset now)
-        {
-            if (schedule is not null && schedule == Schedule && now >= Due)
-            {
-                Failure = reason;
-                NextTry = now + (schedule.Interval < RetryInterval ? schedule.Interval : RetryInterval);
-            }
-        }
-    }
 }

@@ -33,12 +33,12 @@ internal sealed class StoppedGuests(
     };
 
     /// <summary>Starts the backups that are due, and reports those that were missed.</summary>
-    public async Task LookAsync(CancellationToken ended)
+    public void Look(GetFactsResponse facts)
     {
-        var facts = await core.FactsAsync(ended);
         var stopped = GuestsIn(facts).Where(one => one.States.Count == 0).ToList();
         var mine = stopped.Where(one => facts.Quorate && _stoppedBefore.Contains(one.Name)).Select(TryRead)
-            .OfType<GuestSpec>().Where(one => one.Backups is not null && HostOf(one, facts) == session.Node).ToList();
+            .OfType<GuestSpec>().Where(one => one is { Backups: not null, Follows: null })
+            .Where(one => HostOf(one, facts) == session.Node).ToList();
         _stoppedBefore = [.. stopped.Select(one => one.Name)];
         foreach (var guest in _followed.Keys.Except(mine.Select(one => one.Name)))
         {
@@ -56,17 +56,30 @@ internal sealed class StoppedGuests(
         {
             problems.Correct(guest.Name, own?.GetValueOrDefault($"problem:{guest.Name}") ?? "");
         }
+
+        foreach (var guest in Declared(facts).Where(
+            one => own?.GetValueOrDefault($"export:{one.Name}")?.Split(' ') is [_, "begun" or "open", ..]))
+        {
+            backups.TakeOver(guest);
+        }
     }
 
     /// <summary>Starts a backup for an administrator, and returns its id.</summary>
     public async Task<string> RequestAsync(string name, string? directory, CancellationToken deadline)
     {
-        var facts = await core.FactsAsync(deadline);
-        var guest = GuestsIn(facts).Where(one => one.Name == name).Select(TryRead).FirstOrDefault()
-            ?? throw new AgentArgumentException("meta[\"guest\"]", $"got \"{name}\", expected a guest");
-        Require(guest, facts);
+        var guest = await FindAsync(name, deadline);
         return backups.Request(guest, directory, VolumesOf(guest));
     }
+
+    public async Task ExportAsync(string name, string id, CancellationToken deadline)
+    {
+        var guest = await FindAsync(name, deadline);
+        backups.Export(guest, id, VolumesOf(guest));
+    }
+
+    /// <summary>Returns all guests whose parameters can be read, whether they run or not.</summary>
+    public IEnumerable<GuestSpec> Declared(GetFactsResponse facts) =>
+        GuestsIn(facts).Select(TryRead).OfType<GuestSpec>();
 
     /// <summary>Comes before a guest starts here.</summary>
     public void Forget(string guest)
@@ -90,6 +103,15 @@ internal sealed class StoppedGuests(
 
     private static string[]? ReportOf(HostFacts host, string volume) =>
         host.Attributes.GetValueOrDefault($"volume:{volume}")?.Split(' ');
+
+    private async Task<GuestSpec> FindAsync(string name, CancellationToken deadline)
+    {
+        var facts = await core.FactsAsync(deadline);
+        var guest = Declared(facts).FirstOrDefault(one => one.Name == name)
+            ?? throw new AgentArgumentException("meta[\"guest\"]", $"got \"{name}\", expected a guest");
+        Require(guest, facts);
+        return guest;
+    }
 
     private StoppedVolumes VolumesOf(GuestSpec guest) =>
         new(guest, volumes, async ended => Require(guest, await core.FactsAsync(ended)));

@@ -7,7 +7,7 @@ namespace Microkernel.Drivers.Libvirt.Domains;
 /// <remarks>KVM's devices have fixed PCI slots, so that a new one does not rename those that the guest has.</remarks>
 internal static class DomainXml
 {
-    private const int FirstCardSlot = 8, FirstDiskSlot = 18, SeedSlot = 30;
+    private const int FirstCardSlot = 8, SeedSlot = 30;
     private const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
 
     /// <summary>A guest that its watchdog ends is restarted by the cluster, which counts and reports that.</summary>
@@ -50,11 +50,8 @@ internal static class DomainXml
           {(guest.Machine.IsBasic ? "" : "<on_crash>preserve</on_crash>")}
           {(guest.Machine.MaySleep ? "" : NoSleep)}
           <devices>
-            {string.Concat(guest.Disks.Select(Disk))}
-            <disk type="file">
-              <driver type="raw"/><source file="{Escape(files.SeedOf(guest.Name))}"/><readonly/>
-              <target dev="vdz" bus="virtio"/><address type="pci" slot="{SeedSlot}"/>
-            </disk>
+            {DiskXml.AllOf(guest)}
+            {(guest.Devices.HasSeed ? Seed(files.SeedOf(guest.Name)) : "")}
             {Drive(guest, 0, guest.Iso, images)}
             {Drive(guest, 1, guest.DriversIso, images)}
             {string.Concat(guest.Bridges.Select((bridge, index) => Card(guest, bridge, index)))}
@@ -66,6 +63,7 @@ internal static class DomainXml
             {(guest.Machine.HasTpm ? Tpm : "")}
             <memballoon model="none"/>
           </devices>
+          {(guest.Devices.SystemId is { } system ? SystemId(system) : "")}
         </domain>
         """;
 
@@ -80,16 +78,19 @@ internal static class DomainXml
           <features><acpi/><apic/><pae/></features>
           <devices>
             {string.Concat(guest.Disks.Select(XenDisk))}
-            <disk type="file">
-              <driver name="phy" type="raw"/><source file="{Escape(files.SeedOf(guest.Name))}"/><readonly/>
-              <target dev="xvdp" bus="xen"/>
-            </disk>
+            {(guest.Devices.HasSeed ? XenSeed(files.SeedOf(guest.Name)) : "")}
             {(hasIso ? XenInstallationDevices(guest.Iso!) : "")}
             {string.Concat(guest.Bridges.Select((bridge, index) => XenCard(guest, bridge, index)))}
             {Serial(guest, files)}
             <video><model type="cirrus"/></video>
           </devices>
         </domain>
+        """;
+
+    private static string XenSeed(string file) => $"""
+        <disk type="file">
+          <driver name="phy" type="raw"/><source file="{Escape(file)}"/><readonly/><target dev="xvdp" bus="xen"/>
+        </disk>
         """;
 
     /// <summary>xvdd is left out, because Xen gives that name to the CD drive.</summary>
@@ -117,8 +118,6 @@ internal static class DomainXml
 
     private static string Serial(GuestSpec guest, GuestFiles files) =>
         $"""<serial type="unix"><source mode="bind" path="{Escape(files.ConsoleOf(guest.Name))}"/></serial>""";
-
-    public static string TargetOf(int disk) => $"vd{(char)('a' + disk)}";
 
     private static string Boot(GuestSpec guest)
     {
@@ -159,12 +158,18 @@ internal static class DomainXml
         };
     }
 
-    /// <summary>The host caches nothing, so a write is on both hosts when the guest is told that it is done.</summary>
-    private static string Disk(string volume, int index) => $"""
-        <disk type="block">
-          <driver type="raw" cache="none" error_policy="report"/><source dev="{VolumeHooks.DeviceOf(volume)}"/>
-          <target dev="{TargetOf(index)}" bus="virtio"/><address type="pci" slot="{FirstDiskSlot + index}"/>
+    private static string Seed(string file) => $"""
+        <disk type="file">
+          <driver type="raw"/><source file="{Escape(file)}"/><readonly/>
+          <target dev="vdz" bus="virtio"/><address type="pci" slot="{SeedSlot}"/>
         </disk>
+        """;
+
+    /// <summary>libvirt's own element must equal the domain's UUID, by which the driver finds the process.</summary>
+    private static string SystemId(Guid id) => $"""
+        <qemu:commandline xmlns:qemu="http://libvirt.org/schemas/domain/qemu/1.0">
+          <qemu:arg value="-smbios"/><qemu:arg value="type=1,uuid={id}"/>
+        </qemu:commandline>
         """;
 
     /// <summary>A host that lacks the image must still be able to take the guest over.</summary>
@@ -183,7 +188,8 @@ internal static class DomainXml
     private static string Card(GuestSpec guest, string bridge, int index) => $"""
         <interface type="bridge">
           <mac address="{guest.MacAddressOf(index)}"/>
-          <source bridge="{bridge}"/><model type="virtio"/><rom enabled="no"/>
+          <source bridge="{bridge}"/><model type="{guest.Devices.ModelOf(index)}"/><rom enabled="no"/>
+          {(guest.VlanTags[index] is { } tag ? $"<vlan><tag id='{tag}'/></vlan>" : "")}
           <address type="pci" slot="{FirstCardSlot + index}"/>
         </interface>
         """;

@@ -7,7 +7,7 @@ namespace Microkernel.Drivers.Libvirt.Domains;
 /// <summary>The parameters of libvirt:domain, read and checked.</summary>
 internal sealed partial class GuestSpec
 {
-    private const int DevicesMax = 10, CpusMax = 255;
+    private const int DevicesMax = 10, CpusMax = 255, VlanMax = 4094;
 
     private readonly Guid _macSeed;
 
@@ -21,7 +21,8 @@ internal sealed partial class GuestSpec
             ? (int)size
             : throw reader.Wrong("memory", AgentSize.Expected);
         Cpus = reader.Number("cpus", 1, CpusMax) ?? 1;
-        Disks = reader.List("volumes");
+        AddedDisks = reader.List("added-volumes");
+        Disks = [.. reader.List("volumes"), .. AddedDisks];
         if (Disks.Count is 0 or > DevicesMax || Disks.Distinct().Count(NameForm().IsMatch) < Disks.Count)
         {
             throw reader.Wrong("volumes", $"the names of 1 to {DevicesMax} different volumes");
@@ -29,13 +30,10 @@ internal sealed partial class GuestSpec
 
         Id = GuestProcess.Of(cluster, name).Id;
         _macSeed = reader.Text("mac-seed") is { } seed ? GuestProcess.Of(seed, "").Id : Id;
-        Bridges = reader.List("bridges");
-        if (Bridges.Count > DevicesMax || !Bridges.All(InterfaceForm().IsMatch))
-        {
-            throw reader.Wrong("bridges", $"the names of up to {DevicesMax} bridges");
-        }
-
-        LastingBridges = [.. Bridges.Intersect(new ParameterReader(parameters, node: "").List("bridges"))];
+        var cards = CardsIn(reader);
+        (Bridges, VlanTags) = (cards.ConvertAll(card => card.Bridge), cards.ConvertAll(card => card.Tag));
+        var present = new ParameterReader(parameters, node: "").List("bridges").Select(card => card.Split(':')[0]);
+        LastingBridges = [.. Bridges.Intersect(present)];
         MacAddresses = reader.List("mac-addresses");
         if (MacAddresses.Count > 0 && (MacAddresses.Count != Bridges.Count || !MacAddresses.All(MacForm().IsMatch)))
         {
@@ -43,6 +41,7 @@ internal sealed partial class GuestSpec
         }
 
         Machine = new GuestMachine(reader);
+        Devices = new GuestDevices(reader, Machine);
         StateVolume = reader.Text("state-volume");
         if (StateVolume is null ? Machine.HasState : !NameForm().IsMatch(StateVolume) || Disks.Contains(StateVolume))
         {
@@ -56,6 +55,9 @@ internal sealed partial class GuestSpec
         RestartsWhenSilentFor = reader.Duration("agent-timeout", TimeSpan.FromMinutes(1), TimeSpan.FromDays(1));
         Backups = BackupSchedule.Read(reader);
         BackupSeries = reader.Text("backup-series");
+        RestoreTestInterval = reader.Duration("restore-test-interval", TimeSpan.FromHours(1), TimeSpan.FromDays(366));
+        Follows = reader.Text("follows");
+        IsTrial = reader.Flag("trial") == true;
         CompressesBackups = reader.Flag("backup-compress") == true;
         FreezesForBackups = reader.Flag("backup-freeze") != false;
         ShutdownTimeout = TimeForm().IsMatch(reader.Text("shutdown-timeout") ?? "")
@@ -84,11 +86,17 @@ internal sealed partial class GuestSpec
 
     public IReadOnlyList<string> Disks { get; }
 
+    /// <summary>The last of its disks, which it may have been given while it ran.</summary>
+    public IReadOnlyList<string> AddedDisks { get; }
+
     public string? StateVolume { get; }
 
     public IReadOnlyList<string> Volumes => StateVolume is null ? Disks : [.. Disks, StateVolume];
 
     public IReadOnlyList<string> Bridges { get; }
+
+    /// <summary>For each bridge, the VLAN to which the host confines the card.</summary>
+    public IReadOnlyList<int?> VlanTags { get; }
 
     /// <summary>Those that it has whether or not it has started since next.bridges was set.</summary>
     public IReadOnlyList<string> LastingBridges { get; }
@@ -108,6 +116,8 @@ internal sealed partial class GuestSpec
 
     public GuestMachine Machine { get; }
 
+    public GuestDevices Devices { get; }
+
     /// <summary>For cloud-init; null leaves the network to DHCP.</summary>
     public string? NetworkConfig { get; }
 
@@ -120,6 +130,14 @@ internal sealed partial class GuestSpec
     public BackupSchedule? Backups { get; }
 
     public string? BackupSeries { get; }
+
+    public TimeSpan? RestoreTestInterval { get; }
+
+    /// <summary>For a standby copy, the path of its original's backups.</summary>
+    public string? Follows { get; }
+
+    /// <summary>Whether it was restored only to see that it boots.</summary>
+    public bool IsTrial { get; }
 
     public bool CompressesBackups { get; }
 
@@ -163,6 +181,20 @@ internal sealed partial class GuestSpec
     public static string CheckName(string field, string name) => NameForm().IsMatch(name)
         ? name
         : throw new AgentArgumentException(field, $"got \"{name}\", expected 1 to 40 letters, digits and dashes");
+
+    private static List<(string Bridge, int? Tag)> CardsIn(ParameterReader reader)
+    {
+        var wrong = reader.Wrong("bridges", $"up to {DevicesMax} bridges, such as br0, or br0:20 for the VLAN 20");
+        return reader.List("bridges").Count > DevicesMax ? throw wrong : [.. reader.List("bridges").Select(Read)];
+
+        (string, int?) Read(string card) => card.Split(':') switch
+        {
+            [var bridge] when InterfaceForm().IsMatch(bridge) => (bridge, null),
+            [var bridge, var text] when InterfaceForm().IsMatch(bridge)
+                && int.TryParse(text, out var tag) && tag is >= 1 and <= VlanMax => (bridge, tag),
+            _ => throw wrong,
+        };
+    }
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9-]{0,39}\z")]
     private static partial Regex NameForm();

@@ -10,6 +10,8 @@ internal sealed class HardwareSurvey(Hypervisor hypervisor)
     /// <summary>No command lists the names that libvirt accepts.</summary>
     private const string FeatureMap = "/usr/share/libvirt/cpu_map/x86_features.xml";
 
+    private const int FirstWithVlans = 11;
+
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
 
     /// <summary>By whether the CPU is emulated.</summary>
@@ -47,7 +49,8 @@ internal sealed class HardwareSurvey(Hypervisor hypervisor)
     private async Task<HostCapabilities?> ReadAsync(GuestSpec guest)
     {
         if (await hypervisor.TryVirshAsync(Patience, ["domcapabilities", .. KindOf(guest)]) is not { } domain
-            || await hypervisor.TryVirshAsync(Patience, "capabilities") is not { } host)
+            || await hypervisor.TryVirshAsync(Patience, "capabilities") is not { } host
+            || await hypervisor.TryVirshAsync(Patience, "--version") is not { } release)
         {
             return null;
         }
@@ -56,7 +59,9 @@ internal sealed class HardwareSurvey(Hypervisor hypervisor)
             ? XElement.Load(FeatureMap).Elements("feature").Attributes("name").Select(name => name.Value).ToList()
             : null;
         var found = HostCapabilities.Read(host, domain, await BaselineAsync(guest, domain, "--features"));
-        return found with { KnownFeatures = names };
+        // virsh is of the same package as the daemon, and prints "11.3.0".
+        var tags = Version.TryParse(release, out var version) && version.Major >= FirstWithVlans;
+        return found with { KnownFeatures = names, TagsCards = tags };
     }
 
     private Task<string?> BaselineAsync(GuestSpec guest, string cpus, params string[] options) =>

@@ -28,6 +28,9 @@ internal sealed record HostCapabilities(
     /// <summary>All features of the host's CPU; null if libvirt could not list them.</summary>
     public IReadOnlyList<string>? AllFeatures { get; private init; }
 
+    /// <summary>Whether libvirt can confine a card to a VLAN of a Linux bridge.</summary>
+    public bool TagsCards { get; init; }
+
     public string? Uuid { get; private init; }
 
     /// <summary>All features that libvirt has a name for; null if they are not known.</summary>

@@ -10,7 +10,8 @@ internal static class NextStart
     public static IReadOnlyList<string> Names { get; } =
     [
         "memory", "cpus", "cpu-model", "machine", "profile", "accelerator", "bridges", "mac-addresses", "ssh-keys",
-        "address", "gateway", "dns", "vlan", "network-config", "instance-id", "sleep", "generation-id",
+        "address", "gateway", "dns", "vlan", "network-config", "instance-id", "sleep", "generation-id", "disk-buses",
+        "card-models",
     ];
 
     /// <exception cref="AgentArgumentException">A parameter cannot wait.</exception>
@@ -28,9 +29,11 @@ internal static class NextStart
         return WithSecretsOf(given, merged);
     }
 
+    /// <summary>A guest never runs without one of its disks.</summary>
     public static AgentParameters WithoutReloadable(AgentParameters given)
     {
-        var reloadable = LibvirtCatalogue.Domain.Parameters.Where(one => one.Reloadable).Select(one => one.Name);
+        var reloadable = LibvirtCatalogue.Domain.Parameters.Where(one => one.Reloadable).Select(one => one.Name)
+            .Except(["added-volumes"]);
         return WithSecretsOf(
             given, given.Values.Where(one => !IsNext(one.Key)).ExceptBy(reloadable, one => one.Key).ToDictionary());
     }

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
 
@@ -41,7 +42,7 @@ internal static class StateSlots
         volume.Write(slot.Length <= SlotBytes ? slot : throw new InvalidDataException("it is larger than 4 MiB"));
     }
 
-    /// <summary>The first write goes to the second slot, so the first one is blank if that write was torn.</summary>
+    /// <summary>The first write goes to the second slot, so the first is untouched if that write was torn.</summary>
     private static (long Sequence, byte[][] Files) Newest(Stream volume)
     {
         var slots = new[] { ReadSlot(volume, 0), ReadSlot(volume, SlotBytes) };
@@ -53,9 +54,25 @@ internal static class StateSlots
         var head = new byte[4096];
         volume.Position = 0;
         volume.ReadExactly(head);
-        return head.AsSpan().ContainsAnyExcept((byte)0)
-            ? throw new InvalidDataException("the volume is damaged, or holds other data")
-            : (0, [[], []]);
+        return (0, [head.AsSpan().ContainsAnyExcept((byte)0) ? ReadVariables(volume, head) : [], []]);
+    }
+
+    /// <summary>
+    /// An imported guest's volume begins as a copy of its file of variables. The header of that firmware volume has its
+    /// length at 32 and its signature at 40 (UEFI Platform Initialization, volume 3).
+    /// </summary>
+    private static byte[] ReadVariables(Stream volume, byte[] head)
+    {
+        var length = BinaryPrimitives.ReadInt64LittleEndian(head.AsSpan(32));
+        if (!head.AsSpan(40).StartsWith("_FVH"u8) || length is <= 0 or > SlotBytes / 2)
+        {
+            throw new InvalidDataException("the volume is damaged, or holds other data");
+        }
+
+        var variables = new byte[length];
+        volume.Position = 0;
+        volume.ReadExactly(variables);
+        return variables;
     }
 
     private static (long Sequence, byte[][] Files)? ReadSlot(Stream volume, long offset)

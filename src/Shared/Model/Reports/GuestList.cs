@@ -7,10 +7,41 @@ namespace Microkernel.Model.Reports;
 public static class GuestList
 {
     /// <summary>Returns those among some objects, by name.</summary>
-    public static IEnumerable<Guest> Of(IEnumerable<V1.Object> objects, GetStatusResponse status) =>
-        objects.Where(one => one.Resource?.Agent == Defaults.GuestAgent)
-            .Join(status.Resources, one => one.Name(), seen => seen.Name, (one, seen) => Of(one, seen, status))
+    public static IEnumerable<Guest> Of(
+        IEnumerable<V1.Object> objects, GetStatusResponse status, params IEnumerable<Job> jobs)
+    {
+        var resources = objects.Where(one => one.Resource is not null).ToDictionary(one => one.Name());
+        var (snapshots, jobsOf) = (GuestCopies.Snapshots(resources.Values), GuestJobs.ByGuest(jobs));
+        return resources.Values.Where(one => one.Resource.Agent == Defaults.GuestAgent)
+            .Join(status.Resources, one => one.Name(), seen => seen.Name, WithCopies)
             .OrderBy(guest => guest.Name, NameOrder.Instance);
+
+        Guest WithCopies(V1.Object declared, ResourceStatus seen)
+        {
+            var (own, follows) = (GuestJobs.Of(declared, jobsOf), GuestCopies.FollowedBy(declared));
+            var disk = resources.GetValueOrDefault(GuestVolumes.Of(declared).FirstOrDefault(""));
+            return new(Of(declared, seen, status))
+            {
+                LastProvenRestore = own.Proof?.Started,
+                RestoreTest = RunOf(own.Test),
+                Refresh = RunOf(own.Refresh),
+                Follows = follows ?? "",
+                CopyTime = follows is null ? null : GuestCopies.MomentOf(disk),
+                Snapshots = { snapshots[declared.InstanceName()].Select(Listed) },
+            };
+        }
+    }
+
+    private static GuestSnapshot Listed(StoredSnapshot snapshot) =>
+        new() { Name = snapshot.Name, Time = snapshot.Time, Volumes = { snapshot.Volumes } };
+
+    private static GuestJobRun? RunOf(Job? job) => job is null ? null : new()
+    {
+        Id = job.Id,
+        Started = job.Started,
+        Running = job.State == JobState.Running,
+        Failure = $"{job.Failure?.Message} {job.Failure?.Details.FirstOrDefault()}".Trim(),
+    };
 
     private static Guest Of(V1.Object declared, ResourceStatus seen, GetStatusResponse status)
     {
@@ -21,6 +52,8 @@ public static class GuestList
             .GetValueOrDefault($"addresses:{domain}") ?? parameters.GetValueOrDefault("address", "").Split('/')[0];
         var series = parameters.GetValueOrDefault("backup-series", "").TrimEnd();
         var backup = status.Nodes.Max(one => TimeIn(one.Attributes.GetValueOrDefault($"backed-up:{domain}"), series));
+        var isDamaged = status.Problems.Any(problem => problem is { Code: "MK-REPOSITORY", Severity: Severity.Critical }
+            && problem.About?.Name == parameters.GetValueOrDefault("backup-repository"));
         return new Guest
         {
             Name = seen.Name,
@@ -29,7 +62,7 @@ public static class GuestList
             State = seen.State,
             Disabled = seen.Disabled,
             Addresses = { addresses.Split(' ', StringSplitOptions.RemoveEmptyEntries) },
-            LastBackup = backup is { } seconds ? new Timestamp { Seconds = seconds } : null,
+            LastBackup = backup is { } seconds && !isDamaged ? new Timestamp { Seconds = seconds } : null,
             BackupRuns = { status.Nodes.Select(host => BackupOn(host, domain)).OfType<GuestBackupRun>() },
         };
     }

@@ -78,13 +78,13 @@ public static class GuestBackups
     public static string ImageOf(GuestBackup backup, string volume) =>
         $"{backup.Path}/{Path.GetFileName(volume)}.{(RepositoryPath.Parse(backup.Path) is null ? "qcow2" : "raw")}";
 
-    /// <summary>Returns the path of a guest's scheduled backups; null if it has none.</summary>
-    public static string? PlaceOf(V1.Object guest, string cluster) =>
-        guest.Resource.Parameters.GetValueOrDefault("backup-repository") is [_, ..] repository
+    /// <summary>Returns the path of the backups that a guest follows or schedules; null if it has none.</summary>
+    public static string? PlaceOf(V1.Object guest, string cluster) => GuestCopies.FollowedBy(guest)
+        ?? (guest.Resource.Parameters.GetValueOrDefault("backup-repository") is [_, ..] repository
             ? $"{new RepositoryPath(repository, cluster, guest.InstanceName())}"
             : guest.Resource.Parameters.GetValueOrDefault("backup-directory") is [_, ..] directory
                 ? Path.Combine(directory, cluster, guest.InstanceName())
-                : null;
+                : null);
 
     /// <summary>Keeps a new guest's retention away from the backups of an earlier guest of its name.</summary>
     public static void BeginSeries(Dictionary<string, string> parameters, GetStatusResponse now) =>

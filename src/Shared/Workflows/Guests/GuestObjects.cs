@@ -9,7 +9,7 @@ public static class GuestObjects
     public const string Agent = Defaults.GuestAgent;
 
     /// <summary>Name of the clone that all guests share.</summary>
-    private const string Host = "libvirt";
+    public const string Host = "libvirt";
 
     public static string SecretOf(string guest) => $"{guest}-cloud-init";
 

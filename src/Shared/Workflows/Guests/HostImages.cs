@@ -13,13 +13,7 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
         var refusals = new List<string>();
         foreach (var node in pool.Serving.OrderBy(node => node != pool.Status.Node))
         {
-            var request = Request(node, path);
-            if (mustBoot)
-            {
-                request.Arguments["boots"] = "true";
-            }
-
-            var answer = await cluster.InstructAsync(request, cancellation);
+            var answer = await cluster.InstructAsync(Request(node, path, mustBoot: mustBoot), cancellation);
             if (answer.Succeeded)
             {
                 var sizeMiB = SizeIn(answer, "image", node);
@@ -38,28 +32,45 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
 
     /// <summary>Returns the objects of a guest's volume that is a copy of a node's image.</summary>
     public async Task<V1.Object[]> VolumeFromAsync(
-        string volume, string field, string node, string path, CancellationToken cancellation)
+        string volume, string field, string node, string path, CancellationToken cancellation, bool isRaw = false,
+        bool mustBoot = false)
     {
-        var parameters = GuestObjects.Disk(pool.Name, $"{await MeasureAsync(field, node, path, cancellation)}M");
+        var sizeMiB = await MeasureAsync(field, Request(node, path, isRaw, mustBoot), cancellation);
+        var parameters = GuestObjects.Disk(pool.Name, $"{sizeMiB}M");
         parameters["image"] = path;
         parameters["source"] = node;
+        if (isRaw)
+        {
+            parameters["image-format"] = "raw";
+        }
+
         return StorageObjects.Volume(volume, parameters);
     }
 
     /// <summary>Returns the size of the disk in a node's image, in MiB.</summary>
-    public async Task<long> MeasureAsync(string field, string node, string path, CancellationToken cancellation)
+    private async Task<long> MeasureAsync(string field, InstructResourceRequest request, CancellationToken cancellation)
     {
-        var answer = await cluster.InstructAsync(Request(node, path), cancellation);
+        var answer = await cluster.InstructAsync(request, cancellation);
         return answer.Succeeded
-            ? SizeIn(answer, field, node)
-            : throw Mistakes.Failed(field, $"{node}: {answer.Reason}");
+            ? SizeIn(answer, field, request.Node)
+            : throw Mistakes.Failed(field, $"{request.Node}: {answer.Reason}");
+    }
+
+    /// <summary>Returns the text of a node's file that describes a guest.</summary>
+    public async Task<string> DescribeAsync(string node, string path, CancellationToken cancellation)
+    {
+        var request = new InstructResourceRequest { Node = node, Resource = pool.Name, Command = "admin-describe" };
+        request.Arguments["path"] = path;
+        var answer = await cluster.InstructAsync(request, cancellation);
+        return answer.Results.GetValueOrDefault("text")
+            ?? throw Mistakes.Failed("path", $"{node}: {(answer.Succeeded ? "its driver is too old" : answer.Reason)}");
     }
 
     public async Task RequireEverywhereAsync(string field, string path, CancellationToken cancellation)
     {
         foreach (var node in pool.Running)
         {
-            await MeasureAsync(field, node, path, cancellation);
+            await MeasureAsync(field, Request(node, path), cancellation);
         }
     }
 
@@ -67,6 +78,16 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
         answer.ImageSizeMiB()
         ?? throw Mistakes.Failed(field, $"{node}: the driver answered '{answer.Reason}': expected a size in MiB");
 
-    private InstructResourceRequest Request(string node, string path) =>
-        new() { Node = node, Resource = pool.Name, Command = "admin-measure", Arguments = { ["image"] = path } };
+    private InstructResourceRequest Request(string node, string path, bool isRaw = false, bool mustBoot = false)
+    {
+        var arguments = new Dictionary<string, string>
+        {
+            ["image"] = path,
+            ["image-format"] = isRaw ? "raw" : "",
+            ["boots"] = mustBoot ? "true" : "",
+        };
+        var request = new InstructResourceRequest { Node = node, Resource = pool.Name, Command = "admin-measure" };
+        request.Arguments.Add(arguments.Where(one => one.Value.Length > 0).ToDictionary());
+        return request;
+    }
 }

@@ -12,10 +12,12 @@ internal static class RestoredGuest
     [
         "bridges", "mac-addresses", "instance-id", "backup-directory", "backup-repository", "backup-interval",
         "backup-at", "backup-keep", "backup-keep-days", "backup-keep-weeks", "backup-keep-months",
+        "restore-test-interval", "system-uuid",
     ];
 
-    /// <summary>What depends on the hosts.</summary>
-    private static readonly string[] OfHosts = ["machine", "cpu-model", "iso", "drivers-iso", "host"];
+    /// <summary>What depends on the hosts, or on the part that the original played there.</summary>
+    private static readonly string[] OfHosts =
+        ["machine", "cpu-model", "iso", "drivers-iso", "host", GuestCopies.Follows, "trial"];
 
     public static async Task<List<V1.Object>> ExpandAsync(
         RestoredGuestRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
@@ -23,8 +25,17 @@ internal static class RestoredGuest
         var pool = storage.PoolNamed(recipe.Pool).RequireServing();
         storage.RequireDriver("libvirt", pool.Running);
         var (node, backup) = await GuestBackups.FindAsync(recipe.Backup, pool, cluster, cancellation);
+        return await ExpandAsync(recipe, (node, backup), storage, cluster, cancellation);
+    }
+
+    /// <summary>The guest is the first of the objects.</summary>
+    public static async Task<List<V1.Object>> ExpandAsync(
+        RestoredGuestRecipe recipe, (string Node, GuestBackup Backup) found, Storage storage, IClusterReader cluster,
+        CancellationToken cancellation)
+    {
+        var (pool, (node, backup)) = (storage.PoolNamed(recipe.Pool), found);
         var name = Storage.CheckName(recipe.Name.Length > 0 ? recipe.Name : backup.Guest);
-        var parameters = ParametersOf(recipe, backup, name);
+        var parameters = ParametersOf(recipe, backup.Parameters, name);
         GuestBackups.BeginSeries(parameters, storage.Status);
         var volumes = GuestVolumes.Of(parameters);
         if (storage.All.Any(one => one.Resource is not null && one.Name() == name)
@@ -49,7 +60,9 @@ internal static class RestoredGuest
         return objects;
     }
 
-    private static Dictionary<string, string> ParametersOf(RestoredGuestRecipe recipe, GuestBackup backup, string name)
+    /// <summary>Returns the parameters of the original, or of a copy if the recipe has a name.</summary>
+    public static Dictionary<string, string> ParametersOf(
+        RestoredGuestRecipe recipe, IReadOnlyDictionary<string, string> saved, string name)
     {
         var isCopy = recipe.Name.Length > 0;
         var network = GuestObjects.Network(recipe.Network);
@@ -58,8 +71,7 @@ internal static class RestoredGuest
             throw Mistakes.Invalid("name", name, "a new name, since cloud-init sets up the network only of a copy");
         }
 
-        var parameters = backup.Parameters.ExceptBy(isCopy ? [.. OfHosts, .. Identity] : OfHosts, one => one.Key)
-            .ToDictionary();
+        var parameters = saved.ExceptBy(isCopy ? [.. OfHosts, .. Identity] : OfHosts, one => one.Key).ToDictionary();
         foreach (var (key, value) in isCopy ? network : [])
         {
             parameters[key] = value;
@@ -86,6 +98,6 @@ internal static class RestoredGuest
     }
 
     /// <summary>Returns a random unicast address of the locally administered range.</summary>
-    private static string NewMacAddress() =>
+    public static string NewMacAddress() =>
         $"02:{string.Join(':', RandomNumberGenerator.GetBytes(5).Select(part => $"{part:x2}"))}";
 }

@@ -35,15 +35,33 @@ public sealed class JobStepper(JobCalls calls, TimeProvider time)
                 job.State = JobState.Succeeded;
                 job.Situation = "";
                 break;
+            case JobStep.Fail fail when DisposalSteps.IsDue(job):
+                job.Checkpoint.Failure = FailureOf(fail);
+                job.Phase = JobPhase.Discarding;
+                break;
             case JobStep.Fail fail:
                 job.State = JobState.Failed;
-                job.Failure = new JobFailure { Kind = fail.Kind, Message = fail.Message, Remedy = fail.Remedy };
-                job.Failure.Details.Add(fail.Details.Distinct().Take(DetailsMax));
+                job.Failure = job.Checkpoint.Failure ?? FailureOf(fail);
                 break;
+        }
+
+        if (job.State != JobState.Running)
+        {
+            // Some jobs are kept for as long as their guests.
+            job.Checkpoint.Objects.Clear();
+            job.Checkpoint.Doomed.Clear();
         }
 
         return job;
     }
+
+    private static JobFailure FailureOf(JobStep.Fail fail) => new()
+    {
+        Kind = fail.Kind,
+        Message = fail.Message,
+        Remedy = fail.Remedy,
+        Details = { fail.Details.Distinct().Take(DetailsMax) },
+    };
 
     private static JobStep StepOf(Status status) => status.StatusCode switch
     {
@@ -60,7 +78,7 @@ public sealed class JobStepper(JobCalls calls, TimeProvider time)
     {
         RecipeMistakeKind.Invalid => new($"{mistake.Field}: {mistake.Message}", JobFailureKind.Invalid),
         RecipeMistakeKind.NotFound => new($"{mistake.Message}.", JobFailureKind.NotFound, mistake.Remedy),
-        _ => new($"{mistake.Message}.", JobFailureKind.Refused, mistake.Remedy),
+        _ => new($"{mistake.Message}.", JobFailureKind.Refused, mistake.Remedy) { Details = mistake.Details },
     };
 
     private async Task<JobStep> AttemptAsync(Job job)

@@ -16,6 +16,7 @@ internal abstract class JobSteps
     /// <summary>Makes one attempt at the job's phase, and notes in the job what it has learnt.</summary>
     public static Task<JobStep> TakeAsync(Job job, JobCalls calls) => job.Spec.WorkCase switch
     {
+        _ when DisposalSteps.HasBegun(job) => new DisposalSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.Patch => new PatchSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.Rebalance => new RebalanceSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.DestroyVolume => new DestroyVolumeSteps(job, calls).TakeAsync(),
@@ -26,6 +27,12 @@ internal abstract class JobSteps
         JobSpec.WorkOneofCase.DeleteDatabase => new DeleteDatabaseSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.RestoreDatabase => new RestoreDatabaseSteps(job, calls).TakeAsync(),
         JobSpec.WorkOneofCase.ResolvePool => new ResolvePoolSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.SnapshotGuest => new SnapshotSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.DeleteSnapshot => new DeleteSnapshotSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.CloneGuest => new CloneSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.TestRestore => new TestRestoreSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.FollowGuest => new FollowGuestSteps(job, calls).TakeAsync(),
+        JobSpec.WorkOneofCase.AddDisk => new AddDiskSteps(job, calls).TakeAsync(),
         _ => Task.FromResult(Unknown),
     };
 
@@ -55,6 +62,12 @@ internal abstract class JobSteps
 
     protected static bool IsPending(GetStatusResponse status, PendingKind kind, string resource) =>
         status.Pending.Any(pending => pending.Kind == kind && pending.About.Name == resource);
+
+    protected static JobStep.Fail Changed(string name) =>
+        new($"Somebody else has changed {name} meanwhile, so it is left alone.", JobFailureKind.Conflict);
+
+    protected static void Note(Job job, params IEnumerable<string> messages) =>
+        job.Notes.Add(messages.Select(message => new JobNote { Message = message }));
 
     /// <summary>Ends a deletion whose name now belongs to a new object.</summary>
     protected static JobStep.Fail Spare(Job job, string name)

@@ -24,7 +24,8 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
             JobPhase.Declaring => new JobStep.Enter(JobPhase.Settling),
             JobPhase.Settling =>
                 StepAfter($"Stopping {Volume}", await calls.WaitAsync(Stopped)) ?? new JobStep.Enter(JobPhase.Writing),
-            JobPhase.Writing => await DestroyAsync(storage.PoolNamed(job.Checkpoint.Pool)),
+            JobPhase.Writing =>
+                await DestroyAsync(job, calls, storage.PoolNamed(job.Checkpoint.Pool), Volume) ?? new JobStep.Finish(),
             _ => Unknown,
         };
     }
@@ -54,7 +55,8 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
         return new JobStep.Enter(JobPhase.Settling);
     }
 
-    private async Task<JobStep> DestroyAsync(Pool pool)
+    /// <summary>Removes a stopped volume's data from all hosts; returns null if that worked.</summary>
+    public static async Task<JobStep?> DestroyAsync(Job job, JobCalls calls, Pool pool, string volume)
     {
         if (pool.Nodes.FirstOrDefault(node => pool.On(node) is null || !pool.RunsOn(node)) is { } absent)
         {
@@ -67,11 +69,11 @@ internal sealed class DestroyVolumeSteps(Job job, JobCalls calls) : JobSteps
             NextNodes = { pool.Nodes.Skip(1) },
             Resource = pool.Name,
             Command = "admin-destroy",
-            Arguments = { ["volume"] = Volume },
+            Arguments = { ["volume"] = volume },
         });
         job.Destroyed = answer;
         return answer.Succeeded
-            ? new JobStep.Finish()
+            ? null
             : new JobStep.Fail($"{pool.Nodes[(int)answer.NextNodesInstructed]}: {answer.Reason}");
     }
 }

@@ -18,7 +18,7 @@ internal sealed class RepairArraySteps(Job job, JobCalls calls) : JobSteps
 
     private string Show => $"'mkctl md show {Name}'";
 
-    private JobStep.Fail Changed =>
+    private JobStep.Fail RecordChanged =>
         new($"The record of {Name} has changed meanwhile.", JobFailureKind.Conflict, $"See {Show}.");
 
     protected override async Task<JobStep> TakeAsync()
@@ -73,7 +73,7 @@ internal sealed class RepairArraySteps(Job job, JobCalls calls) : JobSteps
 
         if (Repair.HasRecordRevision && Repair.RecordRevision != revision)
         {
-            return Changed;
+            return RecordChanged;
         }
 
         Repair.RecordRevision = revision;
@@ -86,7 +86,7 @@ internal sealed class RepairArraySteps(Job job, JobCalls calls) : JobSteps
         if (!isWritten && !await TryWriteAsync(key, record))
         {
             // The write of a lost runner may just have arrived.
-            return Changed with { MustLast = revision == Repair.RecordRevision };
+            return RecordChanged with { MustLast = revision == Repair.RecordRevision };
         }
 
         job.Situation = $"The record is changed; 'mkctl cleanup {Name}' tries the start again.";

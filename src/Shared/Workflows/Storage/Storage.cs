@@ -80,6 +80,8 @@ public sealed partial record Storage(IReadOnlyList<Object> All, GetStatusRespons
     public Pool PoolNamed(string name, string field = "pool") =>
         new(Find("pool", StorageObjects.PoolAgent, name, field), Status);
 
+    public Pool PoolOfVolume(string name) => PoolNamed(PoolOf(Find("volume", StorageObjects.VolumeAgent, name)));
+
     /// <exception cref="MistakeException">One of the nodes is out of service, or lacks the driver.</exception>
     public void RequireDriver(string driver, IEnumerable<string> nodes)
     {

@@ -30,28 +30,43 @@ internal static class StorageChanges
     public static V1.Object[] AddDisk(AddedDiskRecipe recipe, Storage storage)
     {
         var name = recipe.Guest;
-        var disk = GuestObjects.Disk(recipe.Pool, Mistakes.CheckSize("size", recipe.Size));
         var guest = storage.Find("guest", GuestObjects.Agent, name, "guest").Clone();
+        var volume = NewDisk(recipe, guest, storage);
         if (storage.Status.Of([name]).Any(resource => resource.Nodes.Count > 0))
         {
-            throw Mistakes.Refused("guest", $"{name} is running", $"Stop it first: mkctl disable {name} --wait");
+            throw Mistakes.Refused(
+                "guest", $"{name} is running", "Use the job add_disk, as mkctl does without further options.");
         }
 
+        var parameters = guest.Resource.Parameters;
+        parameters["volumes"] = string.Join(',', [.. GuestVolumes.DisksOf(parameters), volume[0].Name()]);
+        parameters.Remove(GuestVolumes.Added);
+        return [.. volume, .. GuestObjects.Uses(name, volume[0].Name()), guest];
+    }
+
+    /// <summary>Returns the volume for a guest's next disk, and its constraints.</summary>
+    public static V1.Object[] NewDisk(AddedDiskRecipe recipe, V1.Object guest, Storage storage)
+    {
+        var disk = GuestObjects.Disk(recipe.Pool, Mistakes.CheckSize("size", recipe.Size));
         var volumes = GuestVolumes.Of(guest);
-        var first = storage.Find("volume", StorageObjects.VolumeAgent, volumes[0]);
-        GuestObjects.NodesOf(storage, [Storage.PoolOf(first), recipe.Pool], "pool");
-        var volume = Enumerable.Range(0, volumes.Length + 1).Select(n => $"{name}-disk{n}")
+        GuestObjects.NodesOf(storage, [storage.PoolOfVolume(volumes[0]).Name, recipe.Pool], "pool");
+        var name = Enumerable.Range(0, volumes.Length + 1).Select(n => $"{guest.Name()}-disk{n}")
             .Except(volumes.Select(GuestVolumes.OriginalOf)).First();
-        V1.Object[] objects = [.. StorageObjects.Volume(volume, disk), .. GuestObjects.Uses(name, volume)];
-        storage.RequireNew(objects, recipe.Reuse);
+        var objects = StorageObjects.Volume(name, disk);
+        storage.RequireNew([.. objects, .. GuestObjects.Uses(guest.Name(), name)], recipe.Reuse);
         storage.Accommodate(objects);
-        guest.Resource.Parameters["volumes"] += $",{volume}";
-        return [.. objects, guest];
+        return objects;
     }
 
     public static IEnumerable<ObjectReference> DeleteGuest(string name, Storage storage)
     {
         var guest = storage.Find("guest", GuestObjects.Agent, name);
+        if (SnapshotSteps.AllOf(guest, storage).FirstOrDefault() is { } snapshot)
+        {
+            throw Mistakes.Refused(
+                "", $"{name} has snapshots", $"Delete them first: mkctl vm delete-snapshot {name} {snapshot.Name}");
+        }
+
         var objects = StorageObjects.WithConstraints(storage.All, [name, .. GuestVolumes.Of(guest)]);
         var secret = GuestObjects.SecretOf(name);
         if (guest.Resource.SecretParameters.GetValueOrDefault("user-data")?.Secret == secret)

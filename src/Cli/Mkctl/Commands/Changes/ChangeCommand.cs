@@ -50,6 +50,9 @@ internal abstract class ChangeCommand : ClusterCommand
     /// </summary>
     protected bool ChecksParameters(CommandSession session) => Options.Contains(_force) && !session.Value(_force);
 
+    /// <summary>Tells whether nothing is to be changed.</summary>
+    protected bool IsDryRun(CommandSession session) => session.Value(_dryRun);
+
     /// <summary>Returns the objects as they are to be.</summary>
     protected abstract Task<IReadOnlyList<V1.Object>> ChangeAsync(
         CommandSession session, CancellationToken cancellation);
@@ -69,9 +72,9 @@ internal abstract class ChangeCommand : ClusterCommand
         tracker.FinishAsync(answer.Revision, cancellation);
 
     /// <inheritdoc/>
-    protected sealed override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
+    protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
-        var dryRun = session.Value(_dryRun);
+        var dryRun = IsDryRun(session);
         GoalTracker? tracker = null;
         var (changed, answer) = await ApplyAsync(
             session,

@@ -9,7 +9,7 @@ internal sealed class NetworkOptions
 {
     private readonly Option<string[]> _bridges = new("--bridge")
     {
-        Description = "A bridge of the hosts, on which the guest gets a network card. Repeat it for more.",
+        Description = "A bridge for a network card; br0:20 confines the card to VLAN 20. Repeat it for more.",
         HelpName = "BRIDGE",
     };
 

@@ -1,6 +1,7 @@
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Failures;
 using Microkernel.Cli.Output;
+using Microkernel.Model;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Guests;
@@ -30,14 +31,16 @@ internal sealed class VmListCommand : ClusterCommand
     protected override async Task<int> RunAsync(CommandSession session, CancellationToken cancellation)
     {
         var list = await ListAsync(session, cancellation);
-        var table = new TextTable("GUEST", "HOST", "STATE", "ADDRESS", "LAST GOOD BACKUP");
+        var table = new TextTable("GUEST", "HOST", "STATE", "ADDRESS", "LAST GOOD BACKUP", "RESTORE PROVEN");
         foreach (var guest in list.Guests)
         {
-            var state = guest is { State: RunState.Stopped, Disabled: true } ? "disabled" : $"{guest.State}";
+            var backup = guest.Follows.Length > 0 ? guest.CopyTime : guest.LastBackup;
+            var proof = guest.LastProvenRestore is { } day ? $"{day.ToDateTime():yyyy-MM-dd}" : "-";
             table.Add(
-                guest.Name, guest.Node is [_, ..] node ? node : "-", state.ToLowerInvariant(),
+                guest.Name, guest.Node is [_, ..] node ? node : "-", StateOf(guest, session.Terminal.Time.GetUtcNow()),
                 string.Join(',', guest.Addresses.DefaultIfEmpty("-")),
-                guest.LastBackup is { } time ? $"{time.ToDateTime():s}Z" : "-");
+                backup is null ? "-" : $"{backup.ToDateTime():s}Z",
+                guest.RestoreTest is { Failure: [_, ..] } failed ? $"{proof} (job {failed.Id} failed)" : proof);
         }
 
         session.Print(
@@ -45,4 +48,14 @@ internal sealed class VmListCommand : ClusterCommand
             () => table.Write(session.Out, session.Style, session.TableWidth));
         return ExitCodes.Ok;
     }
+
+    private static string StateOf(Guest guest, DateTimeOffset now) => guest switch
+    {
+        { CopyTime: { } copied } => $"standby, {AgeOf(now - copied.ToDateTimeOffset())} old",
+        { State: RunState.Stopped, Disabled: true } => "disabled",
+        _ => $"{guest.State}".ToLowerInvariant(),
+    };
+
+    private static string AgeOf(TimeSpan age) =>
+        DurationText.Format(TimeSpan.FromMinutes(Math.Max(1, Math.Ceiling(age.TotalMinutes))));
 }

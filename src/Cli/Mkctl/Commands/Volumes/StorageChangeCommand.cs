@@ -21,6 +21,9 @@ internal abstract class StorageChangeCommand(string name, string description, Co
         Description = "Use the data that a deleted volume of the same name has left in the pool.",
     };
 
+    /// <summary>Tells whether the command is to wait until the change is ready.</summary>
+    protected bool Waits(CommandSession session) => !session.Value(_noWait);
+
     /// <summary>Adds the options that all these commands have; last.</summary>
     protected void AddCommonOptions()
     {
@@ -35,6 +38,6 @@ internal abstract class StorageChangeCommand(string name, string description, Co
     {
         var doing = $"Preparing {changed[0].Metadata.Name}";
         return Task.FromResult<GoalTracker?>(
-            new GoalTracker(session, doing, Storage.GoalOf(changed)) { Waits = !session.Value(_noWait) });
+            new GoalTracker(session, doing, Storage.GoalOf(changed)) { Waits = Waits(session) });
     }
 }
