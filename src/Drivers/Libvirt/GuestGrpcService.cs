@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Google.Protobuf;
 using Grpc.Core;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Backups;
 using Microkernel.Drivers.Libvirt.Domains;

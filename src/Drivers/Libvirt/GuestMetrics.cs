@@ -6,7 +6,7 @@ using Microkernel.Drivers.Libvirt.Domains;
 namespace Microkernel.Drivers.Libvirt;
 
 /// <summary>Measures KVM guests from /proc and /sys, so that a scrape needs nothing of libvirt.</summary>
-internal sealed class GuestMetrics(Func<IEnumerable<GuestSpec>> running, BackupRunner backups)
+internal sealed class GuestMetrics(Func<IEnumerable<GuestSpec>> running, GuestBackupRunner backups)
 {
     private const double TicksPerSecond = 100, SectorBytes = 512;
 

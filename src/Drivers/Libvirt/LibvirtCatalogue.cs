@@ -1,4 +1,5 @@
 using Google.Protobuf.WellKnownTypes;
+using Microkernel.Backups;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Libvirt.Domains;
 
@@ -103,18 +104,7 @@ internal static class LibvirtCatalogue
                 Reloadable = true,
             },
             Live("migration-rate", "Bytes per second that a migration of KVM may use, such as 50M. Default: all."),
-            Live("backup-directory", "An existing directory on both hosts, for scheduled backups."),
-            Live("backup-repository", "Name of a restic:repository for them, instead of a directory."),
-            Live("backup-interval", "Time between two backups. Default: 1d."),
-            Live("backup-at", "Time of day, in UTC, from which the intervals count. Default: 02:00."),
-            Live("backup-keep", "How many of the newest good backups are kept. Default: 7."),
-            Live("backup-keep-days", "For how many days the last backup of each is kept too."),
-            Live("backup-keep-weeks", "The same for weeks."),
-            Live("backup-keep-months", "The same for months."),
-            new Parameter(Live("backup-compress", "Whether a directory's images are compressed."))
-            {
-                Type = ParameterType.Boolean,
-            },
+            BackupSchedule.Parameters,
             new Parameter(Live("backup-freeze", "Whether its guest agent freezes it for a backup. Default: true."))
             {
                 Type = ParameterType.Boolean,

@@ -23,7 +23,7 @@ internal sealed class RunningGuests(
 
     public MachineState States { get; } = new(files);
 
-    public BackupRunner Backups { get; } = new(files, hypervisor, setup);
+    public GuestBackupRunner Backups { get; } = new(files, hypervisor, setup);
 
     public IEnumerable<GuestSpec> All => _guests.Values;
 

@@ -63,7 +63,8 @@ public static class RecipeBook
         return request switch
         {
             { Pool: { } pool } => NewPool.Expand(pool, await ReadStorageAsync()),
-            { Volume: { } volume } => NewVolume.Expand(volume, await ReadStorageAsync()),
+            { Volume: { } volume } =>
+                await NewVolume.ExpandAsync(volume, await ReadStorageAsync(), cluster, cancellation),
             { Guest: { } guest } => await NewGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),
             { RestoredGuest: { } guest } =>
                 await RestoredGuest.ExpandAsync(guest, await ReadStorageAsync(), cluster, cancellation),

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Drivers.Drbd.Volumes;
-using Microkernel.Drivers.Libvirt.Backups;
 
 namespace Microkernel.Drivers.Libvirt.Tests;
 
@@ -131,7 +131,7 @@ public sealed class BackupImageTests : IDisposable
         BackupImage.CopyAsync(_folder.File("disk"), to, compresses, _folder.File("progress"), Cancel);
 
     private async Task DescribeAsync() => BackupFolder.Describe(
-        _folder.Path, GuestDefinitionTests.Guest("cpus", "1"), default, Consistency.Crash,
+        _folder.Path, GuestDefinitionTests.Subject("cpus", "1"), default, Consistency.Crash,
         new Dictionary<string, string> { ["disk.qcow2"] = await BackupFiles.HashAsync(Image, Cancel) });
 
     private Task ReadBackAsync() =>

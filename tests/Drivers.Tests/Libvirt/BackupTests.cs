@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
+using Microkernel.Backups;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Backups;
 
 namespace Microkernel.Drivers.Libvirt.Tests;
 
@@ -132,7 +132,8 @@ public sealed class BackupTests : IDisposable
     public void Backup_ThatWasInterrupted_IsNeverListedAndMakesRoomForTheNext()
     {
         var partial = Folder.Begin(Midnight);
-        BackupFolder.Describe(partial, GuestDefinitionTests.Guest("cpus", "1"), Midnight, Consistency.Frozen, Hashes);
+        BackupFolder.Describe(
+            partial, GuestDefinitionTests.Subject("cpus", "1"), Midnight, Consistency.Frozen, Hashes);
         Assert.Empty(BackupFolder.Find(_target.Path));
 
         BackUp(day: 2);
@@ -153,7 +154,7 @@ public sealed class BackupTests : IDisposable
         var partial = Folder.Begin(time);
         File.WriteAllText($"{partial}/a.qcow2", "an image");
         BackupFolder.Describe(
-            partial, GuestDefinitionTests.Guest("user-data", "password: secret"), time, Consistency.Frozen, Hashes);
+            partial, GuestDefinitionTests.Subject("user-data", "password: secret"), time, Consistency.Frozen, Hashes);
         return Folder.Complete(partial, time);
     }
 }

@@ -1,6 +1,8 @@
 using System.Xml.Linq;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Libvirt.Backups;
 using Microkernel.Drivers.Libvirt.Domains;
 
 namespace Microkernel.Drivers.Libvirt.Tests;
@@ -184,6 +186,8 @@ public sealed class GuestDefinitionTests
         XElement.Parse(DomainXml.ForKvm(guest, new GuestFiles("/run/guests"), guest.Iso ?? ""));
 
     private static XElement Card(GuestSpec guest) => Xml(guest).Descendants("interface").Single();
+
+    internal static BackupSubject Subject(string name, string value) => GuestBackupRunner.SubjectOf(Guest(name, value));
 
     internal static GuestSpec Guest(string name, string value, string cluster = "lab")
     {

@@ -6,6 +6,7 @@ using Microkernel.Cli.Commands.Guests;
 using Microkernel.Cli.Commands.History;
 using Microkernel.Cli.Commands.Migrate;
 using Microkernel.Cli.Commands.Security;
+using Microkernel.Cli.Commands.Volumes;
 using Microkernel.Cli.Completion;
 using Microkernel.Cli.Explain;
 using Microkernel.Cli.Help;
@@ -67,6 +68,7 @@ internal static class LargeCommands
         });
         Group("node").Add(new NodeUpgradeCommand(environment));
         Group("driver").Add(new DriverVerifyCommand(environment));
+        Group("volume").Add(new VolumeBackupsCommand(environment));
         Array.ForEach<Command>(
             [
                 new VmAdoptCommand(environment), new VmImportCommand(environment), new VmCloneCommand(environment),

@@ -32,10 +32,11 @@ export const volume: Recipe = {
     poolField,
     sizeField,
     { name: "directory", label: "Directory", help: "Where it is mounted.", placeholder: "/srv/shop" },
+    { name: "backup", label: "Backup", help: "Fills it from the backup at this path, or the newest one below it.", optional: true },
   ],
-  request: ({ name, pool, size, directory, nfs_clients: nfsClients, address }) => ({
+  request: ({ name, pool, size, directory, nfs_clients: nfsClients, address, backup }) => ({
     case: "volume",
-    value: { name, pool, size, directory, nfsClients, address },
+    value: { name, pool, size, directory, nfsClients, address, backup },
   }),
   needs: poolNeeds,
   result: ({ name }) => ["resource", name!],

@@ -59,7 +59,8 @@ internal static class GuestRule
     /// <summary>A change of its added disks does not restart a guest, so it would keep what is taken. Pure.</summary>
     public static Objection? Unplugged(Object old, Object next, ClusterSnapshot before)
     {
-        var (was, now) = (old.Resource.Parameters, next.Resource.Parameters);
+        var was = old.Resource.Parameters;
+        var now = next.Resource.Parameters;
         var had = GuestVolumes.DisksOf(was);
         var isRestarted = was.GetValueOrDefault("volumes") != now.GetValueOrDefault("volumes");
         return !isRestarted && !GuestVolumes.DisksOf(now).Take(had.Length).SequenceEqual(had)

@@ -73,7 +73,9 @@ internal sealed class LocalPool(string name, IStatePublisher state)
     {
         // The device mapper doubles the dashes within names.
         var prefix = $"/dev/mapper/{Group.Replace("-", "--", StringComparison.Ordinal)}-";
-        foreach (var map in Directory.Exists("/dev/mapper") ? Directory.GetFiles("/dev/mapper") : [])
+        var maps = Directory.Exists("/dev/mapper") ? Directory.GetFiles("/dev/mapper") : [];
+        // The layers beneath a snapshot end in -real and -cow, and are busy until those above them are gone.
+        foreach (var map in maps.OrderBy(map => map.Count('-')))
         {
             if (map.StartsWith(prefix, StringComparison.Ordinal) && map[prefix.Length..] is not ['-', ..])
             {
@@ -130,6 +132,11 @@ internal sealed class LocalPool(string name, IStatePublisher state)
 
         async Task<bool> ReserveAsync(PoolContents contents)
         {
+            if (contents.Parts.ContainsKey(PoolContents.SnapshotOf(volume)))
+            {
+                throw new ResourceActionException("its backup has yet to end");
+            }
+
             CopySteps.RequireRoom(contents, volume, sizeMiB);
             var (metadata, metadataMiB) = (PoolContents.MetadataOf(volume), PoolContents.MetadataMiB(sizeMiB));
             if (contents.SizeOf(metadata) < metadataMiB)
@@ -161,6 +168,30 @@ internal sealed class LocalPool(string name, IStatePublisher state)
         }
     }
 
+    /// <summary>Fixes a copy as it is now. LVM is never interrupted, which could leave the copy suspended.</summary>
+    public Task SnapshotAsync(string volume, CancellationToken deadline) => ChangeAsync(
+        async contents =>
+        {
+            var (snapshot, sizeMiB) = (PoolContents.SnapshotOf(volume), contents.SnapshotMiB(volume));
+            await RemoveAsync(contents, [snapshot], CancellationToken.None);
+            await Lvm.RunAsync(
+                CancellationToken.None, "lvcreate", "--yes", "--snapshot", "--chunksize=64k", $"--name={snapshot}",
+                sizeMiB > 0 ? $"--size={sizeMiB}m" : throw new ResourceActionException($"the pool {name} is full"),
+                $"{Group}/{volume}");
+            return true;
+        },
+        deadline);
+
+    /// <summary>Removes a copy's snapshot, and returns whether that had run out of room.</summary>
+    public async Task<bool> DropSnapshotAsync(string volume)
+    {
+        var snapshot = PoolContents.SnapshotOf(volume);
+        var state = await Lvm.ListAsync("lvs", "lv_attr", $"{Group} && lv_name={snapshot}", CancellationToken.None);
+        await ChangeAsync(contents => RemoveAsync(contents, [snapshot], default), CancellationToken.None);
+        // lvs(8): the fifth letter of an invalid snapshot is I.
+        return state is [_, _, _, _, 'I', ..];
+    }
+
     /// <summary>Takes all of a disk that has been enlarged, and returns the pool's size in MiB.</summary>
     public async Task<long> FillDiskAsync(CancellationToken deadline)
     {
@@ -177,7 +208,9 @@ internal sealed class LocalPool(string name, IStatePublisher state)
     /// <summary>Removes a copy for good. LVM refuses one that DRBD holds.</summary>
     public Task DestroyAsync(string volume, CancellationToken deadline) => ChangeAsync(
         contents => RemoveAsync(
-            contents, [PoolContents.GrowthOf(volume), volume, PoolContents.MetadataOf(volume)], deadline),
+            contents,
+            [PoolContents.SnapshotOf(volume), PoolContents.GrowthOf(volume), volume, PoolContents.MetadataOf(volume)],
+            deadline),
         deadline);
 
     /// <summary>Keeps the initial RAM disk, which lacks our udev rule, from assembling what guests have made.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Grpc.Core;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Drbd.Volumes;
@@ -132,6 +133,11 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
                     await _reports.ReadAsync(name, _ => RefreshAsync(), operation.Timeout / 4, deadline);
                 }
 
+                if (setup.Session.IsActive)
+                {
+                    volumes.DropLeftSnapshots(pool, contents);
+                }
+
                 var peer = PoolSpec.Read(name, operation.Parameters).Hosts.First(host => host.Node != operation.Node);
                 var wrongDisk = await _reports.ReadAsync(
                     name, ended => WrongDiskAsync(pool, operation, ended), operation.Timeout / 4, deadline);
@@ -254,22 +260,21 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
         switch (order.Meta.GetValueOrDefault("command"))
         {
             case "admin-measure":
-                var image = await IImage.ReadAsync(
-                    order.Meta.GetValueOrDefault("image") is { } place && RepositoryPath.IsPlace(place)
-                        ? place
-                        : PathOf("image"),
-                    isRaw: order.Meta.GetValueOrDefault("image-format") == "raw", deadline);
-                if (order.Meta.ContainsKey("boots"))
-                {
-                    await image.RequireBootSectorAsync(deadline);
-                }
-
-                return CommandAnswer.Of(ResourceState.Started, "size-mib", $"{image.SizeMiB}");
+                var path = order.Meta.GetValueOrDefault("image") is { } place && RepositoryPath.IsPlace(place)
+                    ? place
+                    : PathOf("image");
+                var sizeMiB = await ReadApartAsync(path, ended => MeasureAsync(path, ended));
+                return CommandAnswer.Of(ResourceState.Started, "size-mib", $"{sizeMiB}");
             case "admin-describe":
-                return CommandAnswer.Of(ResourceState.Started, "text", GuestDescription.Read(PathOf("path"))) with
-                {
-                    Reason = "",
-                };
+                var file = PathOf("path");
+                var text = await ReadApartAsync(file, _ => Task.FromResult(GuestDescription.Read(file)));
+                return CommandAnswer.Of(ResourceState.Started, "text", text) with { Reason = "" };
+            case "admin-backups":
+                var target = order.Meta.GetValueOrDefault("place", "");
+                var found = await ReadApartAsync(target, ended => IBackupStore.FindAsync(target, ended));
+                var backups = found.DistinctBy(one => one.Path).ToDictionary(one => one.Path, Describe);
+                backups["count"] = $"{backups.Count}";
+                return Done with { Results = backups };
             case "admin-grow":
                 return CommandAnswer.Of(ResourceState.Started, "size-mib", $"{await pool.FillDiskAsync(deadline)}");
             case "admin-replace" when await pool.ReadAsync(deadline) is not null:
@@ -286,6 +291,32 @@ internal sealed class PoolAgent(DrbdParts parts, VolumeAgent volumes, DriverSetu
             default:
                 return Done;
         }
+
+        // What hangs on an administrator's files must not fail the pool.
+        async Task<T> ReadApartAsync<T>(string place, Func<CancellationToken, Task<T>> read)
+        {
+            try
+            {
+                return await _reports.ReadAsync($"{order.Resource} {place}", read, order.Timeout * 0.9, deadline);
+            }
+            catch (TimeoutException)
+            {
+                throw new ResourceActionException($"{place} does not respond");
+            }
+        }
+
+        async Task<long> MeasureAsync(string path, CancellationToken ended)
+        {
+            var image = await IImage.ReadAsync(path, order.Meta.GetValueOrDefault("image-format") == "raw", ended);
+            if (order.Meta.ContainsKey("boots"))
+            {
+                await image.RequireBootSectorAsync(ended);
+            }
+
+            return image.SizeMiB;
+        }
+
+        static string Describe(V1.GuestBackup one) => $"{one.Guest} {one.Time.Seconds} {one.SizeBytes} {one.Verified}";
 
         string VolumeOf() => PoolSpec.CheckName("meta[\"volume\"]", order.Meta.GetValueOrDefault("volume", ""));
 

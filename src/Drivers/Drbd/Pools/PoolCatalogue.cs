@@ -1,5 +1,7 @@
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Backups;
 using static Microkernel.Drivers.Drbd.DrbdCatalogue;
 
 namespace Microkernel.Drivers.Drbd.Pools;
@@ -45,7 +47,7 @@ internal static class PoolCatalogue
         {
             Required(Text("pool", "Name of the drbd:pool resource.")),
             Required(Text("size", "Its size, such as 20G. It grows while in use, and never shrinks.")),
-            Select("file-system", "Created on a new volume, and grown with it.", "none", "ext4"),
+            Select("file-system", "Created on a new volume that has no image, and grown with it.", "none", "ext4"),
             Text("image", "Fills a new volume: a raw, qcow2, VMDK or VHDX file on the source, or a backup's image."),
             Select("image-format", "raw copies the image as it is, whatever it begins with.", "auto", "raw"),
             Text("source", "The node that fills a new volume. Default: the pool's first node by name."),
@@ -59,8 +61,9 @@ internal static class PoolCatalogue
                 "cluster", "guest"),
             VerifyInterval(),
             OnMismatch(),
+            BackupSchedule.Parameters,
         },
         Actions = { Describe("").Actions },
-        Commands = { Verify() },
+        Commands = { Verify(), new AgentCommand { Name = VolumeBackups.Command, Summary = "Back it up now" } },
     }.RestartsOnlyFor("pool", "promoted-by");
 }

@@ -14,7 +14,9 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
 
     public const int ExtentMiB = 4;
 
-    private const string MetadataSuffix = ".drbd", GrowthSuffix = ".new";
+    private const string MetadataSuffix = ".drbd", GrowthSuffix = ".new", SnapshotSuffix = ".snap";
+
+    private const long SnapshotMiBMin = 1024;
 
     /// <summary>What is free, or being erased for a volume that grows.</summary>
     public long AvailableMiB => FreeMiB + Parts.Keys.Where(IsGrowth).Sum(SizeOf);
@@ -23,6 +25,13 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
 
     /// <summary>Returns the logical volume in which space is erased before a volume gets it.</summary>
     public static string GrowthOf(string volume) => volume + GrowthSuffix;
+
+    /// <summary>Returns the logical volume that keeps what is overwritten during a backup.</summary>
+    public static string SnapshotOf(string volume) => volume + SnapshotSuffix;
+
+    /// <summary>A fifth of the volume may change during its backup. Half of the free space stays free.</summary>
+    public long SnapshotMiB(string volume) =>
+        Math.Min(Math.Max(SizeOf(volume) / 5, SnapshotMiBMin), FreeMiB / 2) / ExtentMiB * ExtentMiB;
 
     /// <summary>DRBD needs one bit for each 4 KiB, and 36 KiB more.</summary>
     public static long MetadataMiB(long dataMiB) => InExtents((dataMiB / 32768) + 2);
@@ -46,7 +55,7 @@ internal sealed record PoolContents(long SizeMiB, long FreeMiB, IReadOnlyDiction
 
     /// <summary>Returns the value of the attribute "pool:NAME", as "508 440 data=64".</summary>
     public override string ToString() => $"{SizeMiB} {AvailableMiB}" + string.Concat(
-        Parts.Keys.Where(part => !IsGrowth(part))
+        Parts.Keys.Where(part => !IsGrowth(part) && !part.EndsWith(SnapshotSuffix, StringComparison.Ordinal))
             .Select(part => part.Replace(MetadataSuffix, "", StringComparison.Ordinal)).Distinct()
             .Order(StringComparer.Ordinal).Select(volume => $" {volume}={SizeOf(volume)}"));
 

@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Backups;
 using Microkernel.Drivers.Drbd.Pools;
 
 namespace Microkernel.Drivers.Drbd.Volumes;
@@ -10,7 +12,8 @@ namespace Microkernel.Drivers.Drbd.Volumes;
 /// Carries out a volume's tasks in the background, one at a time. They may take hours, and their failure must not stop
 /// a volume that is in use: it is reported as a problem, and tried again.
 /// </summary>
-internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSetup setup, DrbdAgent replication)
+internal sealed class RunningVolume(
+    VolumeSpec volume, DrbdParts parts, DriverSetup setup, DrbdAgent replication, BackupRunner backups)
     : IAsyncDisposable
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(10);
@@ -30,6 +33,8 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     public VolumeSpec Volume { get; set; } = volume;
 
     public VolumeCreation Creation { get; } = new(volume.Name, parts, setup.Session);
+
+    public VolumeBackups Backups { get; } = new(volume.Name, backups, parts, setup);
 
     public VolumeSecret Secret { get; } = new(volume.Name);
 
@@ -98,9 +103,13 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
 
         var use = state.IsPrimary ? VolumeUse.Of(DeviceOf(resource)) : null;
         attributes["used"].Value = $"{use?.Percent}";
+        var missed = setup.Session.IsActive ? Backups.Follow(tasks, resource.Finding, isFilled: !isUnfilled) : null;
         ResourceProblem?[] problems = [resource.StatusProblem, ProblemOf(tasks), use?.ProblemOf(Volume)];
+        var worst = problems.OfType<ResourceProblem>().MaxBy(problem => problem.IsCritical);
+        // A resource has one problem at a time, and a lasting one must not hide that its backups fail.
         attributes["problem"] = ResourceProblem.Attribute(
-            resource.Name, problems.OfType<ResourceProblem>().MaxBy(problem => problem.IsCritical));
+            resource.Name,
+            worst is null ? missed : worst with { Message = $"{worst.Message} {missed?.Message}".TrimEnd() });
         return seen with
         {
             State = Volume.IsForGuest || isUnfilled ? ResourceState.Started : seen.State,
@@ -112,6 +121,7 @@ internal sealed class RunningVolume(VolumeSpec volume, DrbdParts parts, DriverSe
     public async ValueTask DisposeAsync()
     {
         await _ended.CancelAsync();
+        Backups.End();
         Task work;
         lock (_lock)
         {

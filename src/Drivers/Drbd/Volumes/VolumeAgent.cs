@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
+using Microkernel.Drivers.Drbd.Backups;
 using Microkernel.Drivers.Drbd.Configuration;
 using Microkernel.Drivers.Drbd.Pools;
 using Microkernel.Drivers.Drbd.Verification;
@@ -17,6 +19,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
 
     private readonly ConcurrentDictionary<string, RunningVolume> _running = [];
     private readonly VolumeNumbers _numbers = new(setup.Session);
+    private readonly BackupRunner _backups = new(name => $"{parts.StateFolder}/{name}.progress", setup);
     private readonly HostFilter _filter = new("/etc/lvm", Linux.GuestLinks.Folder);
 
     public string Name => PoolCatalogue.Volume.Name;
@@ -28,7 +31,7 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
     public Task<IReadOnlyList<ParameterProblem>> ValidateAsync(
         AgentParameters parameters, CancellationToken cancellationToken)
     {
-        VolumeSpec.Read("volume", parameters);
+        VolumeBackups.Read(VolumeSpec.Read("volume", parameters), parameters);
         return Task.FromResult<IReadOnlyList<ParameterProblem>>([]);
     }
 
@@ -55,8 +58,15 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         }
 
         var volume = VolumeSpec.Read(name, operation.Parameters);
-        var running = _running.GetOrAdd(name, _ => new RunningVolume(volume, parts, setup, replication));
-        running.Volume = volume;
+        var running = _running.GetOrAdd(name, _ => new RunningVolume(volume, parts, setup, replication, _backups));
+        (running.Volume, running.Backups.Operation) = (volume, operation);
+        if (operation.Meta.GetValueOrDefault("command") == VolumeBackups.Command)
+        {
+            running.Backups.Request();
+            return CommandAnswer.Of(
+                ResourceState.Unspecified, "backup", $"has begun; 'mkctl volume backups {name}' lists it at its end");
+        }
+
         var peerName = SpecReader.Read(parameters, name, operation.Node).PeersOf(operation.Node).Single().Node;
         var peer = operation.Nodes.FirstOrDefault(node => node.Name == peerName);
         var secret = new PoolKey(parts.DataFolder, volume.Pool).SecretOf(name, peer);
@@ -98,6 +108,15 @@ internal sealed class VolumeAgent(string configFolder, DrbdParts parts, DrbdAgen
         }
 
         return await replication.ExecuteAsync(operation, resource, cancellationToken);
+    }
+
+    /// <summary>Removes the snapshots that no backup reads, which a power cut or a hung target has left.</summary>
+    public void DropLeftSnapshots(LocalPool pool, PoolContents contents)
+    {
+        foreach (var name in contents.Parts.Keys.Where(one => contents.Parts.ContainsKey(PoolContents.SnapshotOf(one))))
+        {
+            _backups.TryRun(name, _ => pool.DropSnapshotAsync(name));
+        }
     }
 
     /// <summary>Takes the copies on a pool's lost disk from DRBD, which notices a loss only when it does I/O.</summary>

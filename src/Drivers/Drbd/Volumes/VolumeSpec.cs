@@ -47,12 +47,9 @@ internal sealed record VolumeSpec(string Name, string Pool, long SizeMiB)
             VerifyInterval = SpecReader.ReadVerifyInterval(reader),
             SuspectTakesOver = SpecReader.ReadSuspectTakesOver(reader),
         };
-        return spec switch
-        {
-            { Image: { } image } when !RepositoryPath.IsPlace(image) => throw reader.Wrong("image", "an absolute path"),
-            { Image: not null, HasFileSystem: true } => throw reader.Wrong("file-system", "none with an image"),
-            _ => spec,
-        };
+        return spec.Image is { } image && !RepositoryPath.IsPlace(image)
+            ? throw reader.Wrong("image", "an absolute path")
+            : spec;
     }
 
     /// <summary>Returns the parameters of drbd:resource that replicate it.</summary>

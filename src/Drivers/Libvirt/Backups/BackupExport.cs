@@ -1,3 +1,4 @@
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
 
@@ -38,6 +39,8 @@ internal sealed class BackupExport(GuestSpec guest, QemuProcess qemu, GuestFiles
     public string AddressOf(string volume) => volume == guest.StateVolume
         ? StateCopy
         : $"nbd+unix:///{DiskXml.TargetOf(guest.Disks.ToList().IndexOf(volume))}?socket={Socket}";
+
+    public long BytesOf(string volume) => VolumeHooks.BytesOf(volume);
 
     public string[] ReaderOf(string volume) => volume == guest.StateVolume ? ["cat", StateCopy]
         : NbdCopy.Problem is { } missing ? throw new ResourceActionException(missing)

@@ -1,3 +1,4 @@
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Driver.V1;
 using Microkernel.Drivers.Libvirt.Domains;

@@ -7,7 +7,8 @@ namespace Microkernel.Drivers.Libvirt.Backups;
 
 /// <summary>Backs up the guests that run nowhere. No monitor looks at them, so it asks the core for them.</summary>
 internal sealed class StoppedGuests(
-    CoreClient core, VolumeHooks volumes, BackupRunner backups, GuestProblems problems, IDriverSession session)
+    CoreClient core, VolumeHooks volumes, GuestBackupRunner backups, GuestProblems problems,
+    IDriverSession session)
 {
     private readonly ConcurrentDictionary<string, bool> _followed = [];
 
@@ -57,10 +58,12 @@ internal sealed class StoppedGuests(
             problems.Correct(guest.Name, own?.GetValueOrDefault($"problem:{guest.Name}") ?? "");
         }
 
-        foreach (var guest in Declared(facts).Where(
-            one => own?.GetValueOrDefault($"export:{one.Name}")?.Split(' ') is [_, "begun" or "open", ..]))
+        foreach (var guest in GuestsIn(facts))
         {
-            backups.TakeOver(guest);
+            if (own?.GetValueOrDefault($"export:{guest.Name}")?.Split(' ') is [_, "begun" or "open", ..])
+            {
+                backups.Disown(guest.Name);
+            }
         }
     }
 

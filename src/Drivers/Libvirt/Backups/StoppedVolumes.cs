@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using Microkernel.Backups;
 using Microkernel.Driver;
 using Microkernel.Drivers.Libvirt.Domains;
 
@@ -25,30 +25,19 @@ internal sealed class StoppedVolumes(GuestSpec guest, VolumeHooks volumes, Func<
         return Consistency.Stopped;
     }
 
-    /// <summary>A copy can be larger than its volume. DRBD's writes pass the host's cache of it by.</summary>
-    public string AddressOf(string volume) => "json:" + new JsonObject
-    {
-        ["driver"] = "raw",
-        ["size"] = VolumeHooks.BytesOf(volume),
-        ["file"] = new JsonObject
-        {
-            ["driver"] = "host_device",
-            ["filename"] = volumes.CopyOf(volume),
-            ["cache"] = new JsonObject { ["direct"] = true },
-        },
-    }.ToJsonString();
+    public string AddressOf(string volume) => CopyOf(volume).Address;
 
-    public string[] ReaderOf(string volume) =>
-    [
-        "dd", $"if={volumes.CopyOf(volume)}", "bs=1M", "iflag=direct,count_bytes",
-        $"count={VolumeHooks.BytesOf(volume)}", "status=none",
-    ];
+    public long BytesOf(string volume) => VolumeHooks.BytesOf(volume);
+
+    public string[] ReaderOf(string volume) => CopyOf(volume).Reader;
 
     public Task TendAsync() => CountWrites() == _writes
         ? Task.CompletedTask
         : throw new ResourceActionException($"a volume of {guest.Name} was written to meanwhile");
 
     public Task EndAsync() => Task.CompletedTask;
+
+    private RawDevice CopyOf(string volume) => new(volumes.CopyOf(volume), BytesOf(volume));
 
     private string CountWrites() => string.Join(' ', guest.Volumes.Select(volumes.CopyOf).Select(WritesTo));
 

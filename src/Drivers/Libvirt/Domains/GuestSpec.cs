@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
+using Microkernel.Backups;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Backups;
 
 namespace Microkernel.Drivers.Libvirt.Domains;
 

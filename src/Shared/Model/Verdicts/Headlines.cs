@@ -107,6 +107,7 @@ public static class Headlines
         ["MK-TWO-NODES"] = "The cluster waits for %",
         ["MK-UNDECLARED"] = "% runs a resource that is not declared",
         ["MK-STORAGE-UNSAFE"] = "% has a setting that can lose data",
+        ["MK-VOLUME-BACKUP"] = "% has missed its backup",
         ["MK-VOLUME-FULL"] = "Volume % is running out of space",
         ["MK-VOLUME-INCOMPLETE"] = "Volume % is not as declared",
         ["MK-VOLUME-LOST"] = "Volume % has lost both copies",

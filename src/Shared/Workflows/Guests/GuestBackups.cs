@@ -7,9 +7,17 @@ namespace Microkernel.Workflows;
 /// <summary>Finds backups in a repository, or in a directory that the hosts may or may not share.</summary>
 public static class GuestBackups
 {
+    /// <summary>Returns the backups at a place, as one node sees them.</summary>
+    public delegate Task<IEnumerable<GuestBackup>> Lister(string node, string place, CancellationToken cancellation);
+
     /// <summary>Returns each once, with a node that has it, the oldest first.</summary>
+    public static Task<List<(string Node, GuestBackup Backup)>> ListAsync(
+        string directory, IEnumerable<string> nodes, IClusterReader cluster, CancellationToken cancellation) =>
+        ListAsync(directory, nodes, ListerOf(cluster), cancellation);
+
+    /// <summary>The same, by another way of asking a node.</summary>
     public static async Task<List<(string Node, GuestBackup Backup)>> ListAsync(
-        string directory, IEnumerable<string> nodes, IClusterReader cluster, CancellationToken cancellation)
+        string directory, IEnumerable<string> nodes, Lister list, CancellationToken cancellation)
     {
         var found = new List<(string Node, GuestBackup Backup)>();
         var asked = nodes.Select(ListOnAsync).ToList();
@@ -32,36 +40,46 @@ public static class GuestBackups
 
         return [.. found.OrderBy(one => one.Backup.Time).ThenBy(one => one.Node).DistinctBy(one => one.Backup.Path)];
 
-        async Task<IEnumerable<(string, GuestBackup)>> ListOnAsync(string node)
+        async Task<IEnumerable<(string, GuestBackup)>> ListOnAsync(string node) =>
+            (await list(node, directory, cancellation)).Select(backup => (node, backup));
+    }
+
+    /// <summary>Returns a guest's backup with its parameters.</summary>
+    /// <exception cref="MistakeException">There is none, or there are those of several guests.</exception>
+    public static async Task<(string Node, GuestBackup Backup)> FindAsync(
+        string path, Pool pool, IClusterReader cluster, CancellationToken cancellation)
+    {
+        var chosen = await FindAsync(path, pool, ListerOf(cluster), cancellation);
+        return chosen.Backup switch
         {
-            var request = new ListGuestBackupsRequest { Node = node, Directory = directory };
-            var answer = await cluster.AskGuestHostAsync(
-                (driver, options) => driver.ListGuestBackupsAsync(request, options), cancellation)
-                ?? throw Mistakes.Refused("", $"{node} has no libvirt driver", "Install microkernel-driver-libvirt.");
-            return answer.Backups.Select(backup => (node, backup));
-        }
+            { Parameters.Count: 0 } when chosen.Backup.Path != path =>
+                await FindAsync(chosen.Backup.Path, pool, cluster, cancellation),
+            var backup when !backup.Parameters.ContainsKey("volumes") => throw Mistakes.Refused(
+                "backup", $"{backup.Path} is no backup of a guest", "For a volume: mkctl create volume --backup"),
+            _ => chosen,
+        };
     }
 
     /// <summary>Returns the backup at a path, or the newest in a guest's directory, a verified one if any is.</summary>
     /// <exception cref="MistakeException">There is none, or there are those of several guests.</exception>
     public static async Task<(string Node, GuestBackup Backup)> FindAsync(
-        string path, Pool pool, IClusterReader cluster, CancellationToken cancellation)
+        string path, Pool pool, Lister list, CancellationToken cancellation)
     {
         if (!RepositoryPath.IsPlace(path))
         {
             throw Mistakes.Invalid("backup", path, "an absolute path, or one in a repository such as nas:office/web");
         }
 
-        var found = await ListAsync(path, pool.Serving, cluster, cancellation);
+        var found = await ListAsync(path, pool.Serving, list, cancellation);
         var withoutDisk = pool.Running.Except(pool.Serving);
-        if (found is [] && await ListAsync(path, withoutDisk, cluster, cancellation) is [.., var far])
+        if (found is [] && await ListAsync(path, withoutDisk, list, cancellation) is [.., var far])
         {
             throw Mistakes.Refused(
                 "backup", $"Only {far.Node} has that backup, and its disk of {pool.Name} is missing",
                 $"Copy {far.Backup.Path} to {string.Join(" or ", pool.Serving)}, and name the copy.");
         }
 
-        var chosen = found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
+        return found.Select(one => Path.GetDirectoryName(one.Backup.Path)!).Distinct().ToArray() switch
         {
             [] => throw Mistakes.NotFound(
                 "backup", $"No host of {pool.Name} has a complete backup in {path}", "See 'mkctl vm backups'."),
@@ -70,8 +88,6 @@ public static class GuestBackups
             var several => throw Mistakes.Refused(
                 "backup", $"{path} has the backups of several guests", "Name one guest's directory.", several),
         };
-        var hasParameters = chosen.Backup.Parameters.Count > 0 || chosen.Backup.Path == path;
-        return hasParameters ? chosen : await FindAsync(chosen.Backup.Path, pool, cluster, cancellation);
     }
 
     /// <summary>Returns the path of the image that a backup has of a volume.</summary>
@@ -89,4 +105,13 @@ public static class GuestBackups
     /// <summary>Keeps a new guest's retention away from the backups of an earlier guest of its name.</summary>
     public static void BeginSeries(Dictionary<string, string> parameters, GetStatusResponse now) =>
         parameters["backup-series"] = $"since-{now.Time?.ToDateTime():s}Z";
+
+    private static Lister ListerOf(IClusterReader cluster) => async (node, place, cancellation) =>
+    {
+        var request = new ListGuestBackupsRequest { Node = node, Directory = place };
+        var answer = await cluster.AskGuestHostAsync(
+            (driver, options) => driver.ListGuestBackupsAsync(request, options), cancellation);
+        return answer?.Backups
+            ?? throw Mistakes.Refused("", $"{node} has no libvirt driver", "Install microkernel-driver-libvirt.");
+    };
 }

@@ -48,6 +48,9 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
     }
 
     /// <summary>Returns the size of the disk in a node's image, in MiB.</summary>
+    public Task<long> MeasureAsync(string field, string node, string path, CancellationToken cancellation) =>
+        MeasureAsync(field, Request(node, path), cancellation);
+
     private async Task<long> MeasureAsync(string field, InstructResourceRequest request, CancellationToken cancellation)
     {
         var answer = await cluster.InstructAsync(request, cancellation);
@@ -70,7 +73,7 @@ public sealed class HostImages(IClusterReader cluster, Pool pool)
     {
         foreach (var node in pool.Running)
         {
-            await MeasureAsync(field, Request(node, path), cancellation);
+            await MeasureAsync(field, node, path, cancellation);
         }
     }
 

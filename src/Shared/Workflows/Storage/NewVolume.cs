@@ -6,6 +6,18 @@ namespace Microkernel.Workflows;
 /// <summary>The recipe for a volume, with its mount or export.</summary>
 internal static class NewVolume
 {
+    public static async Task<V1.Object[]> ExpandAsync(
+        VolumeRecipe recipe, Storage storage, IClusterReader cluster, CancellationToken cancellation)
+    {
+        var objects = Expand(recipe, storage);
+        if (recipe.Backup.Length > 0)
+        {
+            await FillAsync(objects[0], recipe, storage.PoolNamed(recipe.Pool).RequireServing(), cluster, cancellation);
+        }
+
+        return objects;
+    }
+
     public static V1.Object[] Expand(VolumeRecipe recipe, Storage storage)
     {
         var name = Storage.CheckName(recipe.Name);
@@ -28,6 +40,26 @@ internal static class NewVolume
         }
 
         return objects;
+    }
+
+    private static async Task FillAsync(
+        V1.Object volume, VolumeRecipe recipe, Pool pool, IClusterReader cluster, CancellationToken cancellation)
+    {
+        if (recipe.Reuse)
+        {
+            throw Mistakes.Invalid("backup", recipe.Backup, "none with reuse, since a restore overwrites nothing");
+        }
+
+        var (node, backup) = await GuestBackups.FindAsync(
+            recipe.Backup, pool, new StoredVolumes(pool, cluster).ListAsync, cancellation);
+        var image = GuestBackups.ImageOf(backup, backup.Guest);
+        var sizeMiB = await new HostImages(cluster, pool).MeasureAsync("backup", node, image, cancellation);
+        if (sizeMiB > Pool.InExtents(Storage.SizeOf(volume)))
+        {
+            throw Mistakes.Invalid("size", recipe.Size, $"at least {sizeMiB}M for {backup.Path}");
+        }
+
+        (volume.Resource.Parameters["image"], volume.Resource.Parameters["source"]) = (image, node);
     }
 
     private static Dictionary<string, string> ParametersOf(VolumeRecipe recipe)

@@ -31,7 +31,9 @@ public sealed class GuestCopyTests : GuestTest
 
     private async Task IsImportedAndMigratesAsync()
     {
-        await MkctlAsync($"vm import {LabPaths.OnHost(Appliance)} --pool fast --from n1 --bridge br0");
+        // The shared folder cannot lock a file, and an export leaves 1 GiB of the system's disk free.
+        await Cluster.RunOnBothAsync($"cp {LabPaths.OnHost(Appliance)} /srv/web.ova; tune2fs -m 0 /dev/vda");
+        await MkctlAsync("vm import /srv/web.ova --pool fast --from n1 --bridge br0");
         await CountsAsync("web", "web-disk0", boots: 1);
 
         await MkctlAsync("move web --wait");

@@ -1,6 +1,8 @@
 using System.CommandLine;
 using Microkernel.Cli.CommandLine;
 using Microkernel.Cli.Commands.Create;
+using Microkernel.Cli.Commands.Guests;
+using Microkernel.Cli.Failures;
 using Microkernel.V1;
 
 namespace Microkernel.Cli.Commands.Volumes;
@@ -42,6 +44,12 @@ internal sealed class CreateVolumeCommand : StorageChangeCommand
         HelpName = "ADDRESS",
     };
 
+    private readonly Option<string?> _backup = new("--backup")
+    {
+        Description = "Fill it from a backup, as 'mkctl volume backups' lists it; without its time, the newest one.",
+        HelpName = "PATH",
+    };
+
     private readonly Option<bool> _reuse = ReuseOption();
 
     /// <summary>Creates the command.</summary>
@@ -54,6 +62,7 @@ internal sealed class CreateVolumeCommand : StorageChangeCommand
         Add(_nfs);
         Add(_iscsi);
         Add(_address);
+        Add(_backup);
         Add(_reuse);
         AddCommonOptions();
     }
@@ -80,6 +89,9 @@ internal sealed class CreateVolumeCommand : StorageChangeCommand
         session.IfGiven(_nfs, clients => recipe.NfsClients = clients);
         session.IfGiven(_iscsi, initiators => recipe.IscsiInitiators = initiators);
         session.IfGiven(_address, address => recipe.Address = address);
+        session.IfGiven(_backup, path => recipe.Backup = path.Length > 0
+            ? LocalFiles.PlaceOf(path)
+            : throw CommandFailure.Usage(_backup.Name, "", "the path of a backup"));
         return RecipeCalls.ExpandAsync(session, new() { Volume = recipe }, OptionOf, cancellation);
     }
 

@@ -2,27 +2,19 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Backups;
-using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.V1;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
-/// <summary>The file that describes the guest of a backup, as the manifest of its resource. Pure.</summary>
+/// <summary>The file that describes the subject of a backup, as the manifest of its resource. Pure.</summary>
 internal static class BackupManifest
 {
     public static string NameOf(DateTimeOffset time) =>
         time.UtcDateTime.ToString(StoredBackup.TimeForm, CultureInfo.InvariantCulture);
 
-    /// <summary>It spells out what the cluster's name gives.</summary>
-    public static string Write(GuestSpec spec, DateTimeOffset time, Consistency consistency, JsonObject annotations)
+    public static string Write(
+        BackupSubject subject, DateTimeOffset time, Consistency consistency, JsonObject annotations)
     {
-        var given = spec.Parameters;
-        var parameters = given.Values.Where(one => one.Key != "user-data" && !given.IsSecret(one.Key)).ToDictionary();
-        parameters["volumes"] = string.Join(',', spec.Disks);
-        parameters.Remove("added-volumes");
-        parameters["instance-id"] = spec.InstanceId;
-        parameters["mac-addresses"] = string.Join(',', spec.Bridges.Select((_, card) => spec.MacAddressOf(card)));
         var labels = new JsonObject
         {
             ["backup-time"] = NameOf(time),
@@ -32,11 +24,12 @@ internal static class BackupManifest
         var manifest = new JsonObject
         {
             ["kind"] = "Resource",
-            ["metadata"] = new JsonObject { ["name"] = spec.Name, ["labels"] = labels, ["annotations"] = annotations },
+            ["metadata"] =
+                new JsonObject { ["name"] = subject.Name, ["labels"] = labels, ["annotations"] = annotations },
             ["spec"] = new JsonObject
             {
-                ["agent"] = LibvirtCatalogue.Domain.Name,
-                ["parameters"] = new JsonObject(parameters.Where(one => one.Value.Length > 0)
+                ["agent"] = subject.Agent,
+                ["parameters"] = new JsonObject(subject.Parameters.Where(one => one.Value.Length > 0)
                     .Select(one => KeyValuePair.Create(one.Key, (JsonNode?)one.Value))),
             },
         };

@@ -1,8 +1,7 @@
 using System.Diagnostics;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Domains;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
 /// <summary>Reads a volume once.</summary>
 /// <param name="Start">Begins it.</param>
@@ -11,7 +10,7 @@ internal sealed record BackupPass(Func<CancellationToken, Task> Start, Func<int>
 
 /// <summary>Reads a guest for one backup. Whatever the target does, cancelling lets the source go at once.</summary>
 internal sealed class BackupRun(
-    GuestSpec guest, IBackupSource source, string progressFile, TimeProvider time, Action<int> progress)
+    BackupSubject subject, IBackupSource source, string progressFile, TimeProvider time, Action<int> progress)
 {
     /// <summary>Longest time for one percent of a disk.</summary>
     public static readonly TimeSpan StallTimeout = TimeSpan.FromHours(1);
@@ -33,7 +32,7 @@ internal sealed class BackupRun(
         {
             var consistency = await source.BeginAsync(ended);
             var moment = Now;
-            var passes = guest.Volumes.SelectMany(volume => passesOf(volume, moment)).ToList();
+            var passes = subject.Volumes.SelectMany(volume => passesOf(volume, moment)).ToList();
             foreach (var (index, pass) in passes.Index())
             {
                 await FollowAsync(pass, percent => progress(((100 * index) + percent) / passes.Count), copying.Token);

@@ -1,10 +1,9 @@
-using Microkernel.Backups;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Domains;
+using Microkernel.Driver.V1;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
-/// <summary>Where and when a guest is backed up. Pure.</summary>
+/// <summary>Where and when a guest or a volume is backed up. Pure.</summary>
 /// <param name="Place">A directory, or a repository's name with a colon.</param>
 /// <param name="Interval">Between two backups.</param>
 /// <param name="At">A time of day, in UTC, from which the intervals are counted.</param>
@@ -16,7 +15,21 @@ internal sealed record BackupSchedule(string Place, TimeSpan Interval, TimeOnly 
     private static readonly string[] Details =
         ["backup-interval", "backup-at", "backup-keep", "backup-keep-days", "backup-keep-weeks", "backup-keep-months"];
 
-    /// <summary>Returns null for a guest that has none.</summary>
+    /// <summary>The descriptions of its parameters, for an agent's catalogue.</summary>
+    public static IEnumerable<Parameter> Parameters =>
+    [
+        Live("backup-directory", "An existing directory on both hosts, for scheduled backups."),
+        Live("backup-repository", "Name of a restic:repository for them, instead of a directory."),
+        Live("backup-interval", "Time between two backups. Default: 1d."),
+        Live("backup-at", "Time of day, in UTC, from which the intervals count. Default: 02:00."),
+        Live("backup-keep", "How many of the newest good backups are kept. Default: 7."),
+        Live("backup-keep-days", "For how many days the last backup of each is kept too."),
+        Live("backup-keep-weeks", "The same for weeks."),
+        Live("backup-keep-months", "The same for months."),
+        new(Live("backup-compress", "Whether a directory's images are compressed.")) { Type = ParameterType.Boolean },
+    ];
+
+    /// <summary>Returns null if the parameters ask for none.</summary>
     /// <exception cref="AgentArgumentException">A parameter is malformed.</exception>
     public static BackupSchedule? Read(ParameterReader reader)
     {
@@ -49,9 +62,13 @@ internal sealed record BackupSchedule(string Place, TimeSpan Interval, TimeOnly 
     public bool IsMissed(DateTimeOffset due, DateTimeOffset now) =>
         (now - due).TotalMinutes > Math.Clamp(Interval.TotalMinutes, 2, 12 * 60);
 
+    private static Parameter Live(string name, string summary) =>
+        new() { Name = name, Type = ParameterType.String, Summary = summary, Reloadable = true };
+
     private static string? PlaceIn(ParameterReader reader) =>
-        (GuestSpec.PathIn(reader, "backup-directory"), reader.Text("backup-repository")) switch
+        (reader.Text("backup-directory"), reader.Text("backup-repository")) switch
         {
+            (not (null or ['/', ..]), _) => throw reader.Wrong("backup-directory", "an absolute path"),
             (var directory, null) => directory,
             (null, { } name) when RepositoryPath.Parse($"{name}:") is { Steps: [] } repository => $"{repository}",
             (null, _) => throw reader.Wrong("backup-repository", "the name of a repository's resource"),

@@ -1,17 +1,15 @@
-using Microkernel.Backups;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.V1;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
 /// <summary>Writes full backups to a directory, reads them back, and removes the old ones.</summary>
-internal sealed class DirectoryStore(string directory, string cluster, GuestSpec guest) : IBackupStore
+internal sealed class DirectoryStore(string directory, string cluster, BackupSubject subject) : IBackupStore
 {
     private static readonly HostTool Sync = new("sync", "coreutils", BackupRun.StallTimeout);
 
     private readonly BackupTarget _target = BackupTarget.Of(directory);
-    private readonly BackupFolder _folder = new(directory, cluster, guest.Name, guest.BackupSeries);
+    private readonly BackupFolder _folder = new(directory, cluster, subject.Name, subject.Series);
 
     public Task<List<GuestBackup>> ListAsync(CancellationToken ended) => _target.CallAsync(_folder.List, ended);
 
@@ -30,12 +28,12 @@ internal sealed class DirectoryStore(string directory, string cluster, GuestSpec
         {
             var (moment, consistency) = await run.ReadAsync((volume, _) => PassesOf(run, volume, partial), ended);
             var hashes = new Dictionary<string, string>();
-            foreach (var image in guest.Volumes.Select(volume => $"{volume}.qcow2"))
+            foreach (var image in subject.Volumes.Select(volume => $"{volume}.qcow2"))
             {
                 hashes[image] = await BackupFiles.HashAsync($"{partial}/{image}", ended).WaitAsync(ended);
             }
 
-            await _target.CallAsync(() => BackupFolder.Describe(partial, guest, moment, consistency, hashes), ended);
+            await _target.CallAsync(() => BackupFolder.Describe(partial, subject, moment, consistency, hashes), ended);
             await Sync.RunAsync(ended, partial).WaitAsync(ended);
             var path = await _target.CallAsync(() => _folder.Complete(partial, moment), ended);
             await Sync.RunAsync(ended, Path.GetDirectoryName(path)!).WaitAsync(ended);
@@ -53,7 +51,7 @@ internal sealed class DirectoryStore(string directory, string cluster, GuestSpec
         var (from, image, progress) = (run.Source.AddressOf(volume), $"{partial}/{volume}.qcow2", run.ProgressFile);
         return
         [
-            new(ended => BackupImage.CopyAsync(from, image, guest.CompressesBackups, progress, ended), ReadPercent),
+            new(ended => BackupImage.CopyAsync(from, image, subject.Compresses, progress, ended), ReadPercent),
             new(ended => BackupImage.ReadBackAsync(from, image, progress, ended), ReadPercent),
         ];
 

@@ -1,12 +1,10 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Microkernel.Backups;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.V1;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
 /// <summary>The backups of one guest: a directory for each, named by its time. Any call can hang.</summary>
 internal sealed class BackupFolder(string directory, string cluster, string guest, string? series = null)
@@ -47,7 +45,7 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
 
     /// <summary>Adds the manifest to images that were read back.</summary>
     public static void Describe(
-        string partial, GuestSpec spec, DateTimeOffset time, Consistency consistency,
+        string partial, BackupSubject subject, DateTimeOffset time, Consistency consistency,
         IReadOnlyDictionary<string, string> hashes)
     {
         var images = new JsonObject();
@@ -57,7 +55,7 @@ internal sealed class BackupFolder(string directory, string cluster, string gues
             images[BackupFiles.HashPrefix + image] = hash;
         }
 
-        var manifest = BackupManifest.Write(spec, time, consistency, images);
+        var manifest = BackupManifest.Write(subject, time, consistency, images);
         // NFS would otherwise report a failed write when the file is closed, where .NET ignores it.
         using var file = File.OpenHandle(
             Path.Combine(partial, Manifest), FileMode.Create, FileAccess.Write, options: FileOptions.WriteThrough);

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
 /// <summary>Makes the calls to a directory that may never answer, as on NFS, on one thread outside the pool.</summary>
 internal sealed class BackupTarget

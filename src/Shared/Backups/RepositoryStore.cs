@@ -1,13 +1,11 @@
 using Google.Protobuf.WellKnownTypes;
-using Microkernel.Backups;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.V1;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
-/// <summary>Hands a guest's raw disks to restic. The repository's own agent checks and removes backups.</summary>
-internal sealed class RepositoryStore(Repository repository, string cluster, GuestSpec guest) : IBackupStore
+/// <summary>Hands raw disks to restic. The repository's own agent checks and removes backups.</summary>
+internal sealed class RepositoryStore(Repository repository, string cluster, BackupSubject subject) : IBackupStore
 {
     /// <summary>Nothing orders a guest after its repository, so at a boot the guest may be first.</summary>
     private const int StartLooks = 30;
@@ -40,8 +38,8 @@ internal sealed class RepositoryStore(Repository repository, string cluster, Gue
         var contents = await repository.ReadAsync(ended);
         return
         [
-            .. contents.Below(new(repository.Name, cluster, guest.Name))
-                .Where(backup => backup.TagOf(StoredBackup.SeriesTag) == (guest.BackupSeries ?? ""))
+            .. contents.Below(new(repository.Name, cluster, subject.Name))
+                .Where(backup => backup.TagOf(StoredBackup.SeriesTag) == (subject.Series ?? ""))
                 .Select(backup => Describe(backup, contents)),
         ];
     }
@@ -54,18 +52,18 @@ internal sealed class RepositoryStore(Repository repository, string cluster, Gue
         var tags = new Dictionary<string, string>
         {
             [StoredBackup.IdTag] = $"{Guid.NewGuid():N}",
-            [StoredBackup.GuestTag] = guest.Name,
+            [StoredBackup.GuestTag] = subject.Name,
         };
         var (moment, consistency) = await run.ReadAsync((volume, time) => [PassOf(run, volume, time, tags)], ended);
         var last = new Dictionary<string, string>(tags)
         {
-            [StoredBackup.ImagesTag] = $"{guest.Volumes.Count}",
-            [StoredBackup.SeriesTag] = guest.BackupSeries ?? "",
+            [StoredBackup.ImagesTag] = $"{subject.Volumes.Count}",
+            [StoredBackup.SeriesTag] = subject.Series ?? "",
             [StoredBackup.PolicyTag] = $"{keep}",
             [StoredBackup.StateTag] = $"{consistency}",
         };
         // The file has served its first purpose.
-        await File.WriteAllTextAsync(run.ProgressFile, BackupManifest.Write(guest, moment, consistency, []), ended);
+        await File.WriteAllTextAsync(run.ProgressFile, BackupManifest.Write(subject, moment, consistency, []), ended);
         var manifest = new Snapshot("", cluster, moment.UtcDateTime, BackupFiles.Manifest, last);
         await repository.StoreAsync(manifest, ["cat", run.ProgressFile], "/dev/null", ended).WaitAsync(ended);
         return (await ListAsync(ended)).FindLast(one => one.Time.Seconds == moment.ToUnixTimeSeconds()) is { } stored
@@ -87,7 +85,7 @@ internal sealed class RepositoryStore(Repository repository, string cluster, Gue
     private BackupPass PassOf(BackupRun run, string volume, DateTimeOffset moment, Dictionary<string, string> tags)
     {
         var image = new Snapshot("", cluster, moment.UtcDateTime, ImageOf(volume), tags);
-        var (reader, bytes) = (run.Source.ReaderOf(volume), VolumeHooks.BytesOf(volume));
+        var (reader, bytes) = (run.Source.ReaderOf(volume), run.Source.BytesOf(volume));
         return new(
             ended => repository.StoreAsync(image, reader, run.ProgressFile, ended),
             () => (int)Math.Min(100, 100 * Repository.BytesDoneIn(run.ProgressFile) / bytes));

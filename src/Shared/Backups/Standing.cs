@@ -1,6 +1,6 @@
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
-/// <summary>The state of one guest's schedule. A result counts only for the schedule it began with.</summary>
+/// <summary>The state of one schedule. A result counts only for the schedule it began with.</summary>
 internal sealed class Standing
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMinutes(15);
@@ -8,11 +8,6 @@ internal sealed class Standing
     public Task Work { get; set; } = Task.CompletedTask;
 
     public Action? Cancel { get; set; }
-
-    public Action? CancelOfStopped { get; set; }
-
-    /// <summary>The id of the last export.</summary>
-    public string? Export { get; set; }
 
     public BackupSchedule? Schedule { get; private set; }
 
@@ -27,8 +22,12 @@ internal sealed class Standing
     /// <summary>What the last run has found wrong with a stored backup.</summary>
     public string? Damage { get; set; }
 
+    /// <summary>Whether a new backup has been asked for, however young the last one is.</summary>
+    public bool IsRequested { get; set; }
+
     public void Reschedule(BackupSchedule? schedule, DateTimeOffset now)
     {
+        IsRequested = false;
         Schedule = schedule;
         Due = NextTry = now;
         Newest = null;

@@ -1,16 +1,15 @@
-using Microkernel.Backups;
 using Microkernel.Driver;
-using Microkernel.Drivers.Libvirt.Domains;
 using Microkernel.V1;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
-/// <summary>The backups of one guest in a directory or a repository.</summary>
+/// <summary>The backups of one guest or volume in a directory or a repository.</summary>
 internal interface IBackupStore
 {
-    static IBackupStore Of(string place, string cluster, GuestSpec guest) => RepositoryPath.Parse(place) is { } path
-        ? new RepositoryStore(new(path.Repository), cluster, guest)
-        : new DirectoryStore(place, cluster, guest);
+    static IBackupStore Of(string place, string cluster, BackupSubject subject) =>
+        RepositoryPath.Parse(place) is { } path
+            ? new RepositoryStore(new(path.Repository), cluster, subject)
+            : new DirectoryStore(place, cluster, subject);
 
     /// <summary>Returns the complete backups of any guest at a place or below it, the oldest first.</summary>
     static Task<List<GuestBackup>> FindAsync(string place, CancellationToken ended) =>

@@ -1,4 +1,4 @@
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
 /// <summary>What the file systems in a backup are like.</summary>
 internal enum Consistency
@@ -12,7 +12,7 @@ internal enum Consistency
     Stopped,
 }
 
-/// <summary>A guest's volumes as they were at one moment, for as long as a backup takes.</summary>
+/// <summary>Volumes as they were at one moment, for as long as a backup takes.</summary>
 internal interface IBackupSource
 {
     /// <summary>Fixes the moment. <see cref="EndAsync"/> follows, even if this fails.</summary>
@@ -20,6 +20,8 @@ internal interface IBackupSource
 
     /// <summary>Returns the name by which qemu-img reads a volume as a raw disk.</summary>
     string AddressOf(string volume);
+
+    long BytesOf(string volume);
 
     /// <summary>Returns a command that prints the whole of a volume, or fails.</summary>
     string[] ReaderOf(string volume);

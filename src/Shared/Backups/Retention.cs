@@ -1,7 +1,6 @@
-using Microkernel.Backups;
 using Microkernel.Driver;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
 /// <summary>Removes old backups, once the one that takes their place as the oldest has proved to be whole.</summary>
 internal sealed class Retention(BackupTarget target, BackupFolder folder, KeepPolicy keep)

@@ -1,6 +1,6 @@
 using Microkernel.Driver;
 
-namespace Microkernel.Drivers.Libvirt.Backups;
+namespace Microkernel.Backups;
 
 /// <summary>
 /// Writes the images of a backup, and reads them back. qemu-img ignores a flush that fails while it closes a file, and
